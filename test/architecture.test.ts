@@ -70,6 +70,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "teaching/puzzle": ["files/scenarios", "teaching/cures", "teaching/lessons", "teaching/presenter"],
   "teaching/lessonEditor": ["files/importVectors", "files/scenarios", "teaching/lessons"],
   "teaching/catalog": ["teaching/glossary", "teaching/lessons", "teaching/puzzle", "teaching/lessonEditor"],
+  "views/parts/itemSteps": [],
   "views/parts/search": ["files/importVectors"],
   "views/cluster/gestures": ["drawing/figures"],
   "views/cluster/storyPanel": ["teaching/whatIf", "teaching/lessons"],

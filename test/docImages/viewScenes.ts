@@ -45,17 +45,20 @@ export const showLogs = (page: Page): Promise<void> => showPartitionIn(page, "Lo
 export async function showHistory(page: Page): Promise<void> {
   await showPartitionIn(page, "History");
   const diagram = page.getByRole("region", { name: "History of a product" });
-  await diagram.getByLabel("Product").selectOption("p-082");
+  await diagram.getByRole("button", { name: "Write, read or choose a product" }).click();
+  const panel = page.getByRole("region", { name: "Write panel" });
+  await panel.getByLabel("Product").selectOption("p-082");
   const steps = [
-    ["c2", "Change its price"],
-    ["c3", "Read it"],
-    ["c1", "Read it"],
+    ["c2", "Write price"],
+    ["c3", "Read"],
+    ["c1", "Read"],
   ] as const;
   for (const [index, [client, name]] of steps.entries()) {
-    await diagram.getByLabel("Client").selectOption(client);
-    await diagram.getByRole("button", { name }).click();
+    await panel.getByRole("button", { name: client }).click();
+    await panel.getByRole("button", { name, exact: true }).click();
     await seekDiagram(page, 7.2 + index * 0.2);
   }
+  await panel.getByRole("button", { name: "Close the panel" }).click();
   await expect(diagram.getByRole("slider", { name: /c1 reads €/ })).toBeVisible();
 }
 

@@ -59,12 +59,13 @@ async function expectPausedAtStart(page: Page): Promise<void> {
   await expect(playButton(page)).toBeVisible();
 }
 
+/** The Write panel has a second Play button, before the one in the footer. */
 function playButton(page: Page): Locator {
-  return page.getByRole("button", { name: "Play", exact: true });
+  return page.getByRole("button", { name: "Play", exact: true }).last();
 }
 
 function pauseButton(page: Page): Locator {
-  return page.getByRole("button", { name: "Pause", exact: true });
+  return page.getByRole("button", { name: "Pause", exact: true }).last();
 }
 
 /** Closes the notice that says `words`. */
@@ -374,11 +375,12 @@ export interface ProductFormValues {
   readonly price: string;
 }
 
-/** Fills the form of the write panel. */
+/** Opens and fills the Write panel's form for a new product. */
 export async function fillProduct(
   panel: Locator,
   { name, description, category, price }: ProductFormValues,
 ): Promise<void> {
+  await panel.getByRole("button", { name: "New product" }).click();
   await panel.getByRole("textbox", { name: "Name" }).fill(name);
   await panel.getByRole("textbox", { name: "Description" }).fill(description);
   await panel.getByRole("combobox", { name: "Category" }).selectOption(category);
@@ -393,9 +395,10 @@ export const SAMPLE_PRODUCT: ProductFormValues = {
   price: "29.90",
 };
 
-/** Locates a write receipt by its request text, such as "writes Lighthouse umbrella". */
-export function receipt(page: Page, asked: string): Locator {
-  return page.getByRole("region", { name: "Receipts" }).getByRole("listitem").filter({ hasText: asked });
+/** Locates the Write panel's row for an operation, by its client and its value, such as "€29.90". */
+export function receipt(page: Page, value: string, client = "c1"): Locator {
+  const request = page.getByText(new RegExp(`^${client} \\w+ ${value}$`));
+  return page.getByRole("region", { name: "Writes and reads" }).getByRole("listitem").filter({ has: request });
 }
 
 /** The results table. */

@@ -80,9 +80,9 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
   await panel.getByRole("button", { name: "Send write" }).click();
-  await expect(receipt(page, "c1 writes Lighthouse umbrella")).toBeVisible();
+  await expect(receipt(page, "€29.90")).toBeVisible();
   await seekAndWait(page, 5.1);
-  await expect(receipt(page, "c1 writes Lighthouse umbrella")).toContainText("1 of 3 replicas");
+  await expect(receipt(page, "€29.90")).toContainText("1 of 3 replicas");
   await readSettledState(page);
   // By now r1 has stored everything that was replicated before the partition.
   const committed = await readCardValue(minority, "commit");
@@ -96,7 +96,7 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await seekAndWait(page, 10);
   await expect(headline(page)).toContainText("r1's client must wait");
   await expect.poll(() => readCardValue(leader(page), "commit")).toBeGreaterThan(majority);
-  await expect(receipt(page, "c1 writes Lighthouse umbrella")).toContainText("outcome unknown: it may have succeeded");
+  await expect(receipt(page, "€29.90")).toContainText("outcome unknown: it may have succeeded");
   expect(await readCardValue(minority, "commit")).toBe(committed);
 
   await healPartitionButton(page).click();

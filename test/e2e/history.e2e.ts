@@ -7,11 +7,13 @@ import { playUntil } from "./playUntil.ts";
 test("the dots decide whether a read that overlaps a write is explained", async ({ still: page }) => {
   await chooseView(page, "History of a product");
   const diagram = page.getByRole("region", { name: "History of a product" });
-  await diagram.getByLabel("Product").selectOption("p-082");
-  await diagram.getByRole("button", { name: "Change its price" }).click();
-  await diagram.getByLabel("Client").selectOption("c2");
-  await diagram.getByRole("button", { name: "Read it" }).click();
-  await expect(diagram).toContainText("The run is paused.");
+  await diagram.getByRole("button", { name: "Write, read or choose a product" }).click();
+  const panel = page.getByRole("region", { name: "Write panel" });
+  await panel.getByLabel("Product").selectOption("p-082");
+  await panel.getByLabel("Price (€)").fill("299");
+  for (const name of ["Write price", "c2", "Read"]) await panel.getByRole("button", { name, exact: true }).click();
+  await expect(panel).toContainText("c2 reads");
+  await panel.getByRole("button", { name: "Close the panel" }).click();
   await seekAndWait(page, 5.5);
   await expect(diagram.getByRole("slider", { name: /c2 reads €289.00/ })).toBeVisible();
 
@@ -48,12 +50,16 @@ test("a lesson's sandbox keeps the history of the product in question", { tag: "
     /from r2, r3$/,
   ]);
   await page.getByRole("button", { name: "What if…" }).click();
+  const write = page.getByRole("button", { name: "Write", exact: true });
+  await write.click();
   await expect(product).toHaveValue("p-102");
   await expectAccessible(page, "the history in the sandbox");
+  await write.click();
   await page.getByRole("button", { name: "Back to the lesson" }).click();
   const suggestion = page.getByRole("button", { name: /Set R to 1/ });
   await playUntil(page, suggestion);
   await suggestion.click();
+  await write.click();
   await expect(product).toHaveValue("p-102");
 });
 

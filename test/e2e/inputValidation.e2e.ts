@@ -51,14 +51,14 @@ test("settings reject a non-numeric seed", { tag: "@long" }, async ({ visit: pag
   await expectStillRunning(page);
 });
 
-test("the write form rejects an empty name, a missing category and a non-numeric price", {
+test("the write form rejects an empty name and a non-numeric price", {
   tag: "@long",
 }, async ({ visit: page }) => {
   const panel = await openPanel(page, "Write");
+  await panel.getByRole("button", { name: "New product" }).click();
   const write = panel.getByRole("button", { name: "Send write" });
   await write.click();
   await expect(panel.getByRole("textbox", { name: "Name" })).toHaveAccessibleDescription(/Enter a name/);
-  await expect(panel.getByRole("combobox", { name: "Category" })).toHaveAccessibleDescription(/Choose a category/);
   await panel.getByRole("textbox", { name: "Name" }).fill("Kettle");
   await panel.getByRole("combobox", { name: "Category" }).selectOption("Kitchen");
   await panel.getByRole("textbox", { name: "Price (€)" }).fill("cheap");
@@ -66,7 +66,8 @@ test("the write form rejects an empty name, a missing category and a non-numeric
   await expect(panel.getByRole("textbox", { name: "Price (€)" })).toHaveAccessibleDescription(
     /Enter a price from 0 to 999,999/,
   );
-  await expect(page.getByText("No writes yet.")).toBeVisible();
+  await panel.getByRole("button", { name: "Cancel" }).click();
+  await expect(page.getByText("Your writes and reads appear here")).toBeVisible();
   await expectStillRunning(page);
 });
 

@@ -45,7 +45,7 @@ test("a write to an isolated leader lowers the other replicas' recall, including
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
   await panel.getByRole("button", { name: "Send write" }).click();
-  const written = receipt(page, "c1 writes Lighthouse umbrella");
+  const written = receipt(page, "€29.90");
   await expect(written).toBeVisible();
   await seekAndWait(page, 5.1);
   await expect(written).toContainText("1 of 3 replicas");
@@ -105,14 +105,14 @@ test("a stale replica still recommends a deleted product", { tag: "@long" }, asy
 
   await chooseReplicaAction(page, replica(page, "r2"), "Isolate");
   const panel = await openPanel(page, "Write");
-  const items = panel.getByRole("combobox", { name: "Item" });
+  const items = panel.getByRole("combobox", { name: "Product" });
   await items.focus();
   const option = await items.getByRole("option", { name: first }).first().getAttribute("value");
   await items.selectOption(option);
-  await panel.getByRole("button", { name: "Delete item" }).click();
-  await expect(receipt(page, "c1 deletes")).toBeVisible();
+  await panel.getByRole("button", { name: "Delete" }).click();
+  await expect(receipt(page, "it")).toBeVisible();
   await seekAndWait(page, 5.1);
-  await expect(receipt(page, "c1 deletes")).toContainText("acknowledged");
+  await expect(receipt(page, "it")).toContainText("acknowledged");
 
   await openShop(page);
   await shop.getByRole("combobox", { name: "Preview from" }).selectOption("r2 only");

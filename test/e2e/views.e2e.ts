@@ -229,12 +229,14 @@ test("a link and a reload keep the product, and the views below", async ({ page,
   await expectAccessible(page, "the list of views", { within: "[role=menu]" });
   await viewEntry(page, "History").press("Enter");
   const product = (within: Page) => within.getByRole("combobox", { name: "Product" });
+  await page.getByRole("button", { name: "Write, read or choose a product" }).click();
   await product(page).selectOption("p-082");
   await seekAndWait(page, 4);
   await waitForAutosave(page, 0);
   await otherUserPage.goto(await copyLink(page, "history"));
   await page.reload();
   for (const opened of [otherUserPage, page]) await expect(product(opened)).toHaveValue("p-082");
+  await page.getByRole("button", { name: "Close the panel" }).click();
   await page.goBack();
   await expectView(page, "spacetime");
 });

@@ -20,10 +20,11 @@ import {
 import { expect, test } from "./fixtures.ts";
 
 /** Advances the run to `instant` and returns the receipt of the write just submitted. */
-async function receiptAt(page: Page, asked: string, instant: number): Promise<Locator> {
-  await expect(receipt(page, asked)).toBeVisible();
+async function receiptAt(page: Page, value: string, instant: number, client?: string): Promise<Locator> {
+  const row = receipt(page, value, client);
+  await expect(row).toBeVisible();
   await seekAndWait(page, instant);
-  return receipt(page, asked);
+  return row;
 }
 
 test("a new product is acknowledged, replicated, found, updated and deleted", { tag: "@long" }, async ({
@@ -32,27 +33,25 @@ test("a new product is acknowledged, replicated, found, updated and deleted", { 
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
   await panel.getByRole("button", { name: "Send write" }).click();
-  const written = await receiptAt(page, "c1 writes Lighthouse umbrella", 5.5);
+  const written = await receiptAt(page, "€29.90", 5.5);
   await expect(written).toContainText(/acknowledged after \d+ ms/);
   await expect(written).toContainText("3 of 3 replicas");
   await expect(written).toContainText(/entry \d+ of term 1/);
-  await expect(panel.getByRole("textbox", { name: "Name" })).toHaveValue("");
+  await expect(panel.getByRole("combobox", { name: "Product" })).toHaveValue("my-1");
 
   const table = await search(page, "lantern for zeppelin spotters");
   await expect(table.getByRole("row", { name: /^1 Lighthouse umbrella.* 1 1 1$/ })).toBeVisible();
 
   await openPanel(page, "Write");
-  const items = panel.getByRole("combobox", { name: "Item" });
-  await items.focus();
-  await items.selectOption("Lighthouse umbrella (my-1)");
+  await panel.getByRole("button", { name: "Rewrite text" }).click();
   await expect(panel.getByRole("textbox", { name: "Price (€)" })).toHaveValue("29.90");
   await panel.getByRole("textbox", { name: "Name" }).fill("Lighthouse parasol");
-  await panel.getByRole("button", { name: "Update item" }).click();
-  await expect(await receiptAt(page, "c1 writes Lighthouse parasol", 6)).toContainText("3 of 3 replicas");
-  await expect(receipt(page, "c1 writes Lighthouse parasol")).toContainText("acknowledged");
+  await panel.getByRole("button", { name: "Send write" }).click();
+  await expect(await receiptAt(page, "€29.90 v2", 6)).toContainText("3 of 3 replicas");
+  await expect(receipt(page, "€29.90 v2")).toContainText("acknowledged");
 
-  await panel.getByRole("button", { name: "Delete item" }).click();
-  await expect(await receiptAt(page, "c1 deletes my-1", 6.5)).toContainText("acknowledged");
+  await panel.getByRole("button", { name: "Delete" }).click();
+  await expect(await receiptAt(page, "it", 6.5)).toContainText("acknowledged");
   await openPanel(page, "Search");
   await openRanks(page);
   await expect(answers(page).getByRole("row", { name: /Lighthouse/ })).toHaveCount(0);
@@ -69,9 +68,9 @@ test("after a failover a write reaches the new leader, and its receipt names the
   await expect.poll(() => counter(page, "acknowledged")).toBeGreaterThan(before + 8);
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
-  await panel.getByRole("combobox", { name: "Client" }).selectOption({ label: "c2, near r2" });
+  await panel.getByRole("button", { name: "c2" }).click();
   await panel.getByRole("button", { name: "Send write" }).click();
-  const written = await receiptAt(page, "c2 writes Lighthouse umbrella", 13);
+  const written = await receiptAt(page, "€29.90", 13, "c2");
   await expect(written).toContainText("acknowledged after");
   await expect(written).toContainText("2 of 3 replicas, r1 pending");
 });
@@ -89,7 +88,7 @@ test("in synchronous mode a dead replica leaves the outcome unknown after two se
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
   await panel.getByRole("button", { name: "Send write" }).click();
-  const written = await receiptAt(page, "c1 writes Lighthouse umbrella", 6.5);
+  const written = await receiptAt(page, "€29.90", 6.5);
   await expect(written).toContainText("pending");
   await expect(written).toContainText("2 of 3 replicas, r3 pending");
   await seekAndWait(page, 8.5);

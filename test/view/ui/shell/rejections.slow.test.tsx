@@ -44,6 +44,7 @@ describe("a session error", () => {
     const { user, session } = await renderApp({ frame: healthyTrio, items: [larch] });
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await chooseMenuItem(user, "Write");
+    await user.click(await screen.findByRole("button", { name: "New product" }));
     await user.type(await screen.findByRole("textbox", { name: "Name" }), "Fern rain hat");
     session.command = broke;
     await user.selectOptions(screen.getByRole("combobox", { name: "Category" }), "Shoes");
@@ -54,11 +55,11 @@ describe("a session error", () => {
   });
 
   it("is shown beside the item list when that fails to load", async () => {
-    const { user, session } = await renderApp({ frame: aFrame() });
+    const { user, session } = await renderApp({ frame: aFrame({ clients: healthyTrio.clients }) });
     session.answers.items = broke;
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await chooseMenuItem(user, "Write");
-    const list = await screen.findByRole("combobox", { name: "Item" });
+    const list = await screen.findByRole("combobox", { name: "Product" });
     expect(await screen.findByText("Could not list the items: the loop broke")).toBeVisible();
     expect(list).toHaveAccessibleDescription("Could not list the items: the loop broke");
   });

@@ -7,6 +7,7 @@ import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../..
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
+import { anUnwrittenItem } from "../../../../support/writePanel.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import "../../../../../src/view/ui/files/importVectors/SearchByItem.tsx";
 import { submitReplicaCount } from "../../../../support/clusterForm.ts";
@@ -74,26 +75,28 @@ describe("a run with imported vectors", () => {
   it("keeps a row's vector on update, and requires a vector for a new item", async () => {
     const table = await readVectorTable("items.jsonl", sampleJsonLines());
     registerLoadedTable(table);
-    const { user, session } = await renderDialogs({
+    const { user, session, emit } = await renderDialogs({
       beside: <PollingPanel />,
       frame: { ...frameOf(table.data), clients: healthyTrio.clients },
     });
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await chooseMenuItem(user, "Write");
-    await user.type(await screen.findByRole("textbox", { name: "Create an item or update an existing one" }), "row-12");
+    await user.type(await screen.findByRole("textbox", { name: "Find another item" }), "row-12");
     await user.click(await screen.findByRole("button", { name: /row-12/ }));
+    const { payload, embedding: values } = getLoadedDataset(table.data).items[12]?.drafts[0] ?? {};
+    await emit({ followed: anUnwrittenItem("row-12", payload, values) });
+    await user.click(screen.getByRole("button", { name: "Rewrite" }));
     const text = screen.getByRole("textbox", { name: "Text" });
     expect(text).toHaveValue("東京 12");
     await user.clear(text);
     await user.type(text, "大阪");
-    await user.click(screen.getByRole("button", { name: "Update item" }));
+    await user.click(screen.getByRole("button", { name: "Send write" }));
     await waitFor(() => expect(session.commands).toHaveLength(1));
-    const values = getLoadedDataset(table.data).items[12]?.drafts[0]?.embedding;
     expect(session.commands[0]).toMatchObject({
       kind: "write",
       draft: { kind: "put", id: "row-12", values, payload: { kind: "row", name: "大阪", text: "大阪" } },
     });
-    await user.click(screen.getByRole("button", { name: "Change" }));
+    await user.click(screen.getByRole("button", { name: "New item" }));
     await user.type(screen.getByRole("textbox", { name: "Text" }), "mine");
     await user.click(screen.getByRole("button", { name: "Send write" }));
     expect(screen.getByRole("textbox", { name: "Vector" })).toHaveAccessibleDescription(/Paste 6 numbers/);

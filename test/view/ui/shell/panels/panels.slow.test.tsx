@@ -4,10 +4,8 @@ import { describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
-import type { Receipt } from "../../../../../src/model/protocol/requests/receipt.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { aConfig, aFrame, c1, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
-import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
+import { aConfig, aFrame, r1, r2, r3 } from "../../../../support/frames.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import { renderPanel } from "../../../../support/renderPanel.tsx";
 import { openSettings } from "../../../../support/settings.ts";
@@ -94,117 +92,6 @@ describe("the search panel", () => {
     const field = await screen.findByRole("textbox", { name: "Search for a colour" });
     await user.type(field, "tomatto{Enter}");
     expect(field).toHaveAccessibleDescription(/No CSS colour is called "tomatto"\. Did you mean tomato/);
-  });
-});
-
-describe("the write panel", () => {
-  async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
-    const app = await renderPanel({ frame: healthyTrio, items: [larch], ...parts });
-    act(() => app.store.getState().setPanel("write"));
-    await screen.findByRole("heading", { name: "Receipts" });
-    return app;
-  }
-
-  it("writes a product through the chosen client", async () => {
-    const { user, session } = await opened();
-    await user.type(screen.getByRole("textbox", { name: "Name" }), "Fern rain hat");
-    await user.selectOptions(await screen.findByRole("combobox", { name: "Category" }), "Shoes");
-    await user.type(screen.getByRole("textbox", { name: "Price (€)" }), "19,90");
-    await user.selectOptions(screen.getByRole("combobox", { name: "Client" }), "c2");
-    await user.click(screen.getByRole("button", { name: "Send write" }));
-    expect(session.commands).toMatchObject([
-      {
-        kind: "write",
-        client: 102,
-        draft: { kind: "put", id: "my-1", payload: { name: "Fern rain hat", priceCents: 1_990 } },
-      },
-    ]);
-  });
-
-  it("names every field that is wrong and writes nothing", async () => {
-    const { user, session } = await opened();
-    await user.type(screen.getByRole("textbox", { name: "Price (€)" }), "cheap");
-    await user.click(screen.getByRole("button", { name: "Send write" }));
-    expect(screen.getByRole("textbox", { name: "Name" })).toHaveAccessibleDescription(/Enter a name/);
-    expect(screen.getByRole("combobox", { name: "Category" })).toHaveAccessibleDescription("Choose a category.");
-    expect(screen.getByRole("textbox", { name: "Price (€)" })).toHaveAccessibleDescription(/Enter a price/);
-    expect(session.commands).toEqual([]);
-  });
-
-  it("shows the cluster's rejection beside the field", async () => {
-    const problem = { field: "vector", message: "The vector has length zero." };
-    const { user } = await opened({ answer: () => ({ taken: false, problem }) });
-    await user.selectOptions(await screen.findByRole("combobox", { name: "Item" }), "p-001");
-    await user.click(screen.getByRole("button", { name: "Update item" }));
-    expect(await screen.findByText("The vector has length zero.")).toBeVisible();
-  });
-
-  it("updates and deletes an existing item", async () => {
-    const { user, session } = await opened();
-    await user.selectOptions(await screen.findByRole("combobox", { name: "Item" }), "p-001");
-    expect(screen.getByRole("textbox", { name: "Name" })).toHaveValue("Larch trail shoe");
-    expect(screen.getByRole("textbox", { name: "Price (€)" })).toHaveValue("129.90");
-    await user.click(screen.getByRole("button", { name: "Delete item" }));
-    expect(session.commands).toEqual([{ kind: "write", client: c1, draft: { kind: "delete", id: "p-001" } }]);
-  });
-
-  it("writes a colour from the picker's value", async () => {
-    const { user, session } = await opened({ frame: { ...healthyTrio, config: colourConfig } });
-    await user.type(screen.getByRole("textbox", { name: "Name" }), "My red");
-    const hex = screen.getByRole("textbox", { name: "Colour" });
-    await user.clear(hex);
-    await user.type(hex, "#12345");
-    await user.click(screen.getByRole("button", { name: "Send write" }));
-    expect(hex).toHaveAccessibleDescription(/is not a hex colour/);
-    await user.type(hex, "6");
-    await user.click(screen.getByRole("button", { name: "Send write" }));
-    expect(session.commands).toMatchObject([
-      { draft: { payload: { kind: "colour", name: "My red", hex: "#123456" } } },
-    ]);
-  });
-
-  it("updates a receipt as the write replicates, and offers a retry if the outcome is unknown", async () => {
-    const { user, session, emit } = await opened();
-    const receipt: Receipt = {
-      requestId: 77,
-      clientId: c1,
-      operation: { kind: "delete", id: "p-001" },
-      askedAt: seconds(5),
-      outcome: "pending",
-      redirects: 1,
-      version: { term: term(3), logIndex: logIndex(42) },
-      copies: [r1, r2],
-      rolledBack: [],
-      latency: undefined,
-    };
-    await emit({ receipts: [receipt] });
-    expect(screen.getByText("entry 42 of term 3 · on 2 of 3 replicas, r3 pending")).toBeVisible();
-    expect(screen.getByText("pending, redirected once")).toBeVisible();
-    const hint = /^The run is paused/;
-    expect(screen.getByText(hint)).toBeVisible();
-    await emit({ playing: true });
-    expect(screen.queryByText(hint)).toBeNull();
-    await emit({ receipts: [{ ...receipt, outcome: "acknowledged", latency: millis(21) }] });
-    expect(screen.getByText("acknowledged after 21 ms, redirected once")).toBeVisible();
-    await emit({ receipts: [{ ...receipt, outcome: "unknown" }] });
-    await user.click(screen.getByRole("button", { name: "Retry with the same request id" }));
-    expect(session.commands).toEqual([{ kind: "retry", requestId: 77 }]);
-    await emit({ receipts: [{ ...receipt, outcome: "unknown", predatesRestore: true }] });
-    expect(screen.getByText(/restored since, so this write cannot be retried/)).toBeVisible();
-    expect(screen.queryByRole("button", { name: /^Retry/ })).toBeNull();
-    await emit({ receipts: [{ ...receipt, outcome: "lost", copies: [], rolledBack: [r1, r2] }] });
-    expect(screen.getByText("acknowledged, then lost, redirected once")).toBeVisible();
-    expect(screen.getByText(/rolled back on r1 and r2/)).toBeVisible();
-    // A leaderless cluster has no log with which to deduplicate a retry.
-    const config = aConfig(3, { mode: "leaderless" });
-    await emit({ ...leaderlessTrouble, config, receipts: [{ ...receipt, outcome: "unknown" }] });
-    expect(screen.getByRole("button", { name: "Retry as a new write" })).toBeVisible();
-    expect(screen.getByText(/overwrites anything written since/)).toBeVisible();
-    expect(screen.queryByRole("button", { name: /same request id/ })).toBeNull();
-    const stamp = { at: seconds(5), coordinator: r1, life: seconds(0), count: 1 };
-    const version = { term: term(0), logIndex: logIndex(0), stamp };
-    await emit({ receipts: [{ ...receipt, version, outcome: "lost", copies: [r2, r3] }] });
-    expect(screen.getByText(/back on 2 of 3 replicas$/)).toBeVisible();
   });
 });
 

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
+import { FollowedTag } from "./FollowedResult.tsx";
 
 interface ResultRowProps {
   readonly id: string;
@@ -31,7 +32,10 @@ export function ResultRow({ id, name, payload, isAbsent, isWrong, value, note, o
       >
         {payload === undefined ? null : <ProductImage payload={payload} />}
         <span className="grow narrow breaks">
-          <span className={`result-name block ${isWrong ? "strong" : ""}`}>{name}</span>{" "}
+          <span className={`result-name block ${isWrong ? "strong" : ""}`}>
+            {name}
+            <FollowedTag id={id} />
+          </span>{" "}
           {note === undefined ? null : <span className="result-note block">{note}</span>}
         </span>{" "}
         {value === undefined ? null : <span className="quiet unbroken">{value}</span>}

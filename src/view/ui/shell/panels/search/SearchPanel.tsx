@@ -21,6 +21,7 @@ import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../../shared/hooks/useRootAttribute.ts";
 import { SearchField, type SearchFieldHandle } from "../../../views/parts/search/SearchField.tsx";
+import { FollowedRanks } from "./FollowedResult.tsx";
 import { SearchFooter } from "./SearchFooter.tsx";
 import { SearchPreview } from "./SearchPreview.tsx";
 import { SentSearch } from "./SentSearch.tsx";
@@ -54,11 +55,17 @@ function Results(): ReactNode {
   const isAnswered = useView((state) => state.comparison !== undefined);
   const showsRanks = useView((state) => state.showsRanks && !areResultMarksHidden(state));
   const sent = useView(selectSentSearch);
+  const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
   if (isOfShards) return <ShardSearch />;
   if (problem !== undefined && !isAnswered) return null;
   if (vector === undefined) return <Suggestions />;
-  if (showsRanks) return <RanksAndOptions />;
-  return sent === undefined ? <SearchPreview /> : <SentSearch search={sent} />;
+  if (!showsRanks && sent !== undefined) return <SentSearch search={sent} />;
+  return (
+    <>
+      {isFollowing ? <FollowedRanks /> : null}
+      {showsRanks ? <RanksAndOptions /> : <SearchPreview />}
+    </>
+  );
 }
 
 /** Names the item that is the query, because the field for imported vectors only finds items. */

@@ -31,6 +31,7 @@ import {
   SearchLegend,
   ShiftedArrow,
 } from "../../../views/parts/search/SearchLegend.tsx";
+import { FollowedTag } from "./FollowedResult.tsx";
 
 /** Number of columns above which the name of a row is on a line of its own. */
 const STACK_ABOVE_COLUMNS = 5;
@@ -86,7 +87,10 @@ function ItemName({ item }: { readonly item: Item }) {
   return (
     <button type="button" className="search-item row wide ink" onClick={() => ask(createSimilarItemsQuery(item))}>
       <Swatch payload={item.payload} />
-      <span className="breaks">{item.payload.name}</span>
+      <span className="breaks">
+        {item.payload.name}
+        <FollowedTag id={item.id} />
+      </span>
       <span className="only-read">: find similar items</span>
     </button>
   );

@@ -13,6 +13,8 @@ interface ItemChooserProps {
   readonly label: string;
   readonly item: FollowedItem | undefined;
   readonly list: ItemList;
+  /** The element that says why the list could not be loaded. */
+  readonly problemId: string;
 }
 
 function describeContent({ latest }: FollowedItem): string {
@@ -22,7 +24,7 @@ function describeContent({ latest }: FollowedItem): string {
   return payload.kind === "colour" ? payload.hex : payload.text;
 }
 
-export function ItemChooser({ label, item, list }: ItemChooserProps): ReactNode {
+export function ItemChooser({ label, item, list, problemId }: ItemChooserProps): ReactNode {
   const { store } = useServices();
   const chosen = useView((state) => state.chosenItem ?? "");
   const dataset = useView(selectDataset);
@@ -45,6 +47,7 @@ export function ItemChooser({ label, item, list }: ItemChooserProps): ReactNode 
         <select
           className="write-item bare wide block one-line ink strong"
           aria-label={label}
+          aria-describedby={list.problem && problemId}
           value={chosen}
           onChange={({ target }) => store.setState({ chosenItem: target.value })}
           onPointerDown={list.refresh}

@@ -93,7 +93,7 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
         keepsVector={item !== undefined}
         onChange={(change) => setFields({ ...fields, ...change })}
       />
-      <div className="buttons pad-y-1">
+      <div className="write-submit buttons pad-y-1">
         <Button type="submit" kind="main">
           Send write
         </Button>

@@ -1,9 +1,10 @@
 /** The Write panel: writes and reads one item through a chosen client, and lists how each request ended. */
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
@@ -41,6 +42,7 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
   );
   const list = useItems(!isImportedDataset(dataset));
   const [form, setForm] = useState<OpenForm>();
+  const problemId = useId();
   const links = useRef<HTMLDivElement>(null);
   const lastTitle = useRef<string>(undefined);
   useEffect(() => {
@@ -61,13 +63,13 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
     <>
       <div className="write-head row fixed gap-1">
         {form === undefined ? (
-          <ItemChooser label={noun} item={item} list={list} />
+          <ItemChooser label={noun} item={item} list={list} problemId={problemId} />
         ) : (
           <h3 className="large">{form.title}</h3>
         )}
       </div>
       <div className="write-body panel-body column grow relative scroller">
-        {list.problem === undefined ? null : <FieldError>{list.problem}</FieldError>}
+        {list.problem === undefined ? null : <FieldError id={problemId}>{list.problem}</FieldError>}
         {form === undefined ? (
           <>
             {isImportedDataset(dataset) ? (
@@ -107,6 +109,13 @@ function DatasetPanel({ dataset }: { readonly dataset: DatasetName }): ReactNode
 
 export default function WritePanel(): ReactNode {
   const dataset = useView(selectDataset);
+  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  if (isInLesson)
+    return (
+      <p className="write-head pad-y-2">
+        This lesson follows a script. You can write and read in its sandbox, or after you leave it.
+      </p>
+    );
   return (
     <>
       <h2 className="only-read">Write</h2>

@@ -146,11 +146,11 @@ export function parseWriteForm(
   }
 }
 
-/** These have little in common with each other or with the example queries, so each moves a product's vector far. */
-const OTHER_DESCRIPTIONS = [
-  "Thin, airy linen in bright colours, made for beach holidays, garden parties and picnics",
-  "Collector's edition, signed and numbered, sold in a wooden gift box with a certificate",
-];
+/** A name weighs most in a vector, so a new description alone would rarely change a product's rank. */
+const EDITIONS = [
+  { suffix: "summer edition", description: "Light and colourful, made for beach holidays, garden parties and picnics" },
+  { suffix: "gift edition", description: "Signed and numbered, sold in a wooden box with a certificate" },
+] as const;
 const OTHER_COLOURS = ["#2e8b57", "#ff6347"];
 
 /** The form values for rewriting an item. They already differ from its content, except for an imported row. */
@@ -158,8 +158,9 @@ export function suggestRewrite(payload: ItemPayload): WriteFields {
   const fields = { ...EMPTY_FIELDS, name: payload.name };
   if (payload.kind === "row") return { ...fields, description: payload.text };
   if (payload.kind === "colour") return { ...fields, hex: OTHER_COLOURS.find((hex) => hex !== payload.hex) ?? "" };
-  const description = OTHER_DESCRIPTIONS.find((text) => text !== payload.description) ?? "";
-  return { ...fields, description, category: payload.category, price: (payload.priceCents / 100).toFixed(2) };
+  const { suffix, description } = EDITIONS[payload.name.endsWith(EDITIONS[0].suffix) ? 1 : 0];
+  const name = `${payload.name.split(" ")[0]} ${suffix}`;
+  return { ...fields, name, description, category: payload.category, price: (payload.priceCents / 100).toFixed(2) };
 }
 
 /** The first free id for a new item: "my-1", "my-2", and so on. */

@@ -9,6 +9,7 @@ import {
   qualityBetween,
 } from "../../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { readChosenItem } from "../../../../controllers/itemRequests.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
 import type { AppServices } from "../../../../controllers/services.ts";
 import { openStorefront } from "../../../../controllers/storefront.ts";
@@ -118,7 +119,7 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
     name: "Read",
     perform: async (services) => {
       openWritePanel(services);
-      await (await import("../../../../controllers/itemRequests.ts")).readChosenItem(services, clientId);
+      await readChosenItem(services, clientId);
     },
   };
   const links: MenuEntry[] = [];

@@ -1,0 +1,41 @@
+/** Points out the followed item in search results. */
+import { type ReactNode, useCallback } from "react";
+import type { ClusterSession } from "../../../../../model/protocol/session.ts";
+import { describeRanks } from "../../../../narration/following/rankText.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
+import { MAX_SEARCH_K } from "./SearchControls.tsx";
+
+const POLL_INTERVAL_MS = 500;
+
+export function FollowedTag({ id }: { readonly id: string }): ReactNode {
+  const isFollowed = useView(({ isFollowing, chosenItem }) => isFollowing && chosenItem === id);
+  return isFollowed ? (
+    <>
+      {" "}
+      <span className="result-followed small strong round pad-x-1 unbroken">followed</span>
+    </>
+  ) : null;
+}
+
+/** The item's rank on each replica, even where it has dropped out of the results. */
+export function FollowedRanks(): ReactNode {
+  const id = useView(({ followed }) => followed?.id);
+  const name = useView(({ followed }) => followed?.latest?.payload.name);
+  const comparison = useView((state) => state.comparison);
+  const hasDroppedOut = comparison?.answers.some(
+    ({ alive, neighbours }) => alive && neighbours.every((one) => one.id !== id),
+  );
+  const query = useView(({ answeredQuestion }) => (hasDroppedOut ? answeredQuestion.vector : undefined));
+  const { answer: longer } = useRunQuery(
+    useCallback(async (session: ClusterSession) => query && session.ask("search", query, MAX_SEARCH_K), [query]),
+    { intervalMs: POLL_INTERVAL_MS },
+  );
+  const ranks = id && comparison && describeRanks(id, comparison, longer);
+  if (name === undefined || !ranks) return null;
+  return (
+    <p className="search-source breaks">
+      {name}: <b className="block strong">{ranks}</b>
+    </p>
+  );
+}
