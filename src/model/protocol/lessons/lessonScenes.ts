@@ -265,7 +265,7 @@ export interface Scene {
   readonly compare?: readonly [ReplicaId, ReplicaId] | undefined;
   /** Draws the second replica of `compare` as if it had a copy of the first one's index. The run keeps both indexes. */
   readonly copiedIndex?: boolean | undefined;
-  /** The id of the item that the map points at, or whose history is shown. */
+  /** The id of the item that the stage follows, that the map points at, or whose history is shown. */
   readonly item?: string | undefined;
   /** With false, a history shows only its bars, without the dots and the verdict. */
   readonly dots?: boolean | undefined;

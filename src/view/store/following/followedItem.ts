@@ -1,11 +1,17 @@
 /** Tells which item the page follows through the cluster. */
 import type { FollowedItem } from "../../../model/protocol/following/followedItem.ts";
+import { isExploringLesson, selectLessonProgress } from "../lessons/lessonProgress.ts";
 import { getShownShard, isShardOverview, type ShardSelection } from "../shards/shardSelection.ts";
 import type { ViewState } from "../viewStore.ts";
 
-/** The item that frames should describe. */
-export function selectFollowedId({ chosenItem, isFollowing }: ViewState): string | undefined {
-  return isFollowing ? chosenItem : undefined;
+/** The item that frames should describe. In a lesson the scene decides, because labels could give away an answer. */
+export function selectFollowedId(state: ViewState): string | undefined {
+  const progress = selectLessonProgress(state);
+  if (progress === undefined && state.isFollowing) return state.chosenItem;
+  // A sandbox keeps the labels of the scene that it was opened from.
+  const shown = isExploringLesson(state) ? state.lesson?.within?.left : progress;
+  const scene = shown?.chapter.scenes[shown.at];
+  return scene?.picture === undefined ? scene?.item : undefined;
 }
 
 /** The followed item, if its replicas are the ones that are shown. */

@@ -20,7 +20,7 @@ const marks: readonly LaneMark[] = [
   },
 ];
 
-it("hides a marker's label if an end of the axis would clip it", () => {
+function createLayer(): { readonly svg: SVGSVGElement; readonly layer: MarkerLayer } {
   const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
   const nothing = () => undefined;
   const layer = new MarkerLayer(svg, {
@@ -30,6 +30,19 @@ it("hides a marker's label if an end of the axis would clip it", () => {
     leave: nothing,
     words: () => "",
   });
+  return { svg, layer };
+}
+
+it("names both sides of a conflict whose marks coincide", () => {
+  const { svg, layer } = createLayer();
+  const sides = marks.flatMap((mark) => ["€10", "€99"].map((label): LaneMark => ({ ...mark, kind: "text", label })));
+  const window = { start: millis(800), span: millis(500) };
+  layer.draw({ marks: sides, window, width: 500, row: { top: 0, height: 16 }, target: 16, fact: 1 });
+  expect(svg.textContent).toBe("€10, €99");
+});
+
+it("hides a marker's label if an end of the axis would clip it", () => {
+  const { svg, layer } = createLayer();
   // One millisecond is one pixel.
   const hasWordWith = (markAt: number) => {
     const window = { start: millis(1_000 - markAt), span: millis(500) };
