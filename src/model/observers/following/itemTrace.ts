@@ -48,6 +48,8 @@ export interface TracedMessage {
   readonly records: readonly VersionRecord[];
   /** Equal for a message and its retransmissions. */
   readonly key: string;
+  /** True for a copy that its receiver cannot apply until a later message announces the commit. */
+  readonly needsCommit: boolean;
 }
 
 /** The place of a step in the run. A fault has no event of its own, and comes after `event`. */

@@ -23,6 +23,7 @@ interface Meaning {
   readonly records: readonly VersionRecord[];
   /** Tells apart equal messages that belong to different operations. */
   readonly topic?: number | string;
+  readonly needsCommit?: boolean;
 }
 
 const ROLE_OF_REASON: Readonly<Record<SendReason, MessageRole>> = {
@@ -57,8 +58,10 @@ function explainAppend(
   { entries, leaderCommit, prevLogIndex }: AppendEntries,
 ): Meaning | undefined {
   const carried = entries.filter((entry) => isEntryOf(trace.id, entry));
-  if (carried.length > 0)
-    return { role: "copy", records: carried.map((entry) => resolveEntry(trace.records, entry)).reverse() };
+  if (carried.length > 0) {
+    const records = carried.map((entry) => resolveEntry(trace.records, entry)).reverse();
+    return { role: "copy", records, needsCommit: carried.some(({ index }) => index > leaderCommit) };
+  }
   const follower = findReplicaTrace(trace, to);
   const log = isReplica(to) ? members[slotOf(to)]?.disk : undefined;
   if (follower === undefined || log === undefined || follower.disk.copy.isStopped) return undefined;
@@ -70,7 +73,7 @@ function explainAppend(
   if (committed === undefined || committed.index <= follower.lastApplied) return undefined;
   const { record } = committed;
   const isOnItsWay = [...trace.flights.values()].some(
-    ({ message, records }) => message.to === to && message.role === "copy" && records.includes(record),
+    ({ message, records, needsCommit }) => message.to === to && needsCommit && records.includes(record),
   );
   return isOnItsWay || follower.disk.copy.logged.includes(record.version) ? ifAny("commit", [record]) : undefined;
 }

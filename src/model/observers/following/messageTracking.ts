@@ -39,7 +39,7 @@ export function trackSending(
 ): MessageEvent | undefined {
   const meaning = explainMessage(trace, cluster, flight);
   if (meaning === undefined) return undefined;
-  const { role, records, topic } = meaning;
+  const { role, records, topic, needsCommit = false } = meaning;
   const { id, from, to } = flight;
   const obstacle = findObstacle(cluster, flight);
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
@@ -48,9 +48,10 @@ export function trackSending(
   const before = trace.progress.get(key);
   const isNews = before === undefined || (before === "blocked" && obstacle === undefined);
   if (isNews) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
-  trace.flights.set(id, { message, records, key });
+  const traced = { message, records, key, needsCommit };
+  trace.flights.set(id, traced);
   if ("lostAt" in flight) trackLoss(trace, cluster, flight);
-  return { message, records, key, isNews };
+  return { ...traced, isNews };
 }
 
 export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefined): MessageEvent | undefined {

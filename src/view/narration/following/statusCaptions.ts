@@ -4,10 +4,9 @@ import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConf
 import type { FollowedOperation, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
-import { spellCount } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
-import { hasOrHave, isOrAre } from "../storyPhrases.ts";
+import { hasOrHave, isOrAre, spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
@@ -193,8 +192,8 @@ export function narrateConflict({ item }: CaptionContext): Story | undefined {
   const areAcknowledged = conflict.every((version) => findWrite(item, version)?.outcome === "acknowledged");
   return createCaption(
     arePrices
-      ? `The product now has ${spellCount(conflict.length)} prices.`
-      : `There are now ${spellCount(conflict.length)} conflicting versions.`,
+      ? `The product now has ${spellNumber(conflict.length)} prices.`
+      : `There are now ${spellNumber(conflict.length)} conflicting versions.`,
     conflict.length === 2
       ? `${conflict.toReversed().map(nameVersion).join(" and ")} were written without knowing of each other.`
       : "They were written without knowing of each other.",

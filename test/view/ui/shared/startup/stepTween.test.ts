@@ -1,9 +1,11 @@
-// Tests the animation between two frames that are one event apart.
+// Tests the animation between two frames that are one event or one step apart.
 import { describe, expect, it } from "vitest";
+import { replicaId } from "../../../../../src/base/ids.ts";
 import { millis } from "../../../../../src/base/units.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { createStepTween } from "../../../../../src/view/ui/shared/startup/stepTween.ts";
 import { aFrame } from "../../../../support/frames.ts";
+import { PRODUCT, startWalk } from "../../../../support/itemWalk.ts";
 
 function pausedFrame(at: number, event: number, parts: Partial<Frame> = {}): Frame {
   const frame = aFrame({ playing: false, virtualNow: millis(at), ...parts });
@@ -19,6 +21,26 @@ describe("the step animation", () => {
     const back = createStepTween(later, earlier);
     expect([0, 0.5, 1].map((share) => back?.at(share).virtualNow)).toEqual([5_010, 5_005, 5_000].map(millis));
     expect(back?.at(0.5).flights).toBe(earlier.flights);
+  });
+
+  it("spends a followed item's step on its messages, even if a timeout comes much later", async () => {
+    const walk = await startWalk({ cluster: { replicas: 3, mode: "quorum", leader: "r1" } });
+    await walk.give({ kind: "isolate", replicaId: replicaId(1) });
+    await walk.write(1, 10);
+    await walk.step();
+    const sent = await walk.session.pull(PRODUCT);
+    await walk.step();
+    const next = await walk.session.pull(PRODUCT);
+    const arrival = sent.flights.find(({ shape }) => shape === "write")?.deliverAt;
+    expect(arrival).toBeLessThan(next.virtualNow);
+    expect([0, 1].map((share) => createStepTween(sent, next)?.at(share).virtualNow)).toEqual([
+      sent.virtualNow,
+      arrival,
+    ]);
+    expect([0, 1].map((share) => createStepTween(next, sent)?.at(share).virtualNow)).toEqual([
+      arrival,
+      sent.virtualNow,
+    ]);
   });
 
   it("is skipped for longer jumps, during playback, and across runs or branches", () => {

@@ -1,0 +1,107 @@
+// Performs four textbook figures by hand from the first screen, and counts the clicks.
+import type { Locator, Page } from "@playwright/test";
+import { clock, replica, replicas } from "./appDriver.ts";
+import { expect, test } from "./fixtures.ts";
+
+const MAX_CLICKS = 16;
+const MAX_STEPS = 60;
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+async function startDemo(page: Page) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./");
+  await expect(clock(page)).toBeVisible();
+  const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).first();
+  const story = page.getByRole("region", { name: "What happens" });
+  let clicks = 0;
+  const click = async (...targets: readonly (string | RegExp | Locator)[]) => {
+    for (const target of targets) {
+      await (typeof target === "string" || target instanceof RegExp ? button(target) : target).click();
+      clicks += 1;
+      expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
+    }
+  };
+  const readScreen = async () => `${await story.innerText()} ${await clock(page).innerText()}`;
+  const stepUntil = async (text: RegExp) => {
+    for (let step = 0; step < MAX_STEPS && !text.test(await story.innerText()); step += 1) {
+      const before = await readScreen();
+      await button("Next step").click();
+      await expect.poll(readScreen).not.toBe(before);
+    }
+    await expect(story).toContainText(text);
+  };
+  const send = async (name: string, until: RegExp) => {
+    await click(name);
+    await expect(story).toContainText(/c\d sends/);
+    await stepUntil(until);
+  };
+  // Without other traffic, nobody else changes the product while the test waits for a repair.
+  await click("Write", page.getByRole("switch", { name: "Other traffic" }));
+  return { click, send, stepUntil, story, list: page.getByRole("region", { name: "Writes and reads" }) };
+}
+
+test("an asynchronous leader loses an acknowledged write", async ({ page }) => {
+  const { click, send, stepUntil, story, list } = await startDemo(page);
+  await click("Asynchronous");
+  await send("Write price", /acknowledges it at once/);
+  await click("Kill the leader");
+  await expect(story).toContainText("r1 is down, but €149 is still in flight.");
+  await click("Drop the copies");
+  await expect(story).not.toContainText("in flight");
+  await stepUntil(/becomes the leader, without €149/);
+  await click("Restart r1");
+  await expect(story).toContainText("You restarted r1.");
+  await stepUntil(/r1 rolls back €149/);
+  await expect(list).toContainText(/€149.*lost/);
+  await expect(replica(page, "r1", /.*has €199/)).toBeVisible();
+});
+
+test("a client does not read its own write", async ({ page }) => {
+  const { click, send } = await startDemo(page);
+  await click(
+    "Asynchronous",
+    "Pause",
+    /^link r1 to r3/,
+    page.getByRole("menuitem", { name: "Disconnect r1 → r3" }),
+    "c3",
+  );
+  await send("Write price", /c3 learns that €149 is acknowledged/);
+  await send("Read", /c3 read €199 from r3, missing its own write/);
+  await expect(replica(page, "r3", /follower.*term 1.*stale/)).toBeVisible();
+});
+
+test("a read repairs a replica", async ({ page }) => {
+  const { click, send, story } = await startDemo(page);
+  await click("Leaderless", ...["Hinted handoff", "Anti-entropy"].map((name) => page.getByRole("switch", { name })));
+  await click(replica(page, "r3"), page.getByRole("menuitem", { name: /^Kill/ }));
+  await send("Write price", /€149 is acknowledged, and on 2 of 3/);
+  await click("Restart r3");
+  await expect(story).toContainText("You restarted r3.");
+  await expect(replica(page, "r3", /.*stale/)).toBeVisible();
+  await send("Read", /Read repair gives r3 €149/);
+  await expect(replica(page, "r3", /.*has €149/)).toBeVisible();
+});
+
+test("the last write wins", async ({ page }) => {
+  const { click, send, stepUntil, story, list } = await startDemo(page);
+  await click("Leaderless", /^Cluster:/, "Increase N");
+  await expect(replicas(page)).toHaveCount(4);
+  await click("Increase N");
+  await expect(replicas(page)).toHaveCount(5);
+  await click(
+    "Decrease W",
+    /^Cluster:/,
+    page.getByRole("group", { name: "Actions" }).getByText("Partition"),
+    "Halves",
+    "Partition the network",
+  );
+  await send("Write price", /c1 learns that €149 is acknowledged/);
+  await click("c3");
+  await send("Write price", /two prices/);
+  await click("Heal the network");
+  await expect(story).toContainText("You healed");
+  await stepUntil(/€149 was replaced by €99/);
+  await expect(list).toContainText("replaced by €99");
+  await expect(replica(page, "r\\d", /.*has €99/)).toHaveCount(5);
+});

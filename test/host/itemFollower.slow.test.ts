@@ -1,0 +1,102 @@
+// Tests that what a frame says about a followed item depends only on the run and the moment.
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
+import { clientId, replicaId } from "../../src/base/ids.ts";
+import { millis, seconds } from "../../src/base/units.ts";
+import { datasetByName } from "../../src/data/dataset.ts";
+import { ItemFollower } from "../../src/host/itemFollower.ts";
+import { systemClock } from "../../src/host/realClock.ts";
+import { replay } from "../../src/model/history/replay.ts";
+import { type ItemWalk, PRODUCT, startWalk } from "../support/itemWalk.ts";
+
+const QUORUM = { cluster: { replicas: 3, mode: "quorum", leader: "r1" } };
+
+/** Traces the run again without any checkpoint, in the smallest slices. */
+async function traceAfresh({ session, store, item }: ItemWalk) {
+  const { inputs, at, events } = await session.ask("progress");
+  const dataset = datasetByName(inputs.config.workload.dataset, inputs.config.workload.embedding);
+  const moment = { at, events, hash: store.getState().runHash };
+  expect(replay(inputs, dataset, moment).hash()).toBe(moment.hash);
+  const follower = new ItemFollower(PRODUCT, inputs, dataset, systemClock);
+  for (;;) {
+    const traced = follower.describe({ inputs, moment, shard: item.shard }, 0);
+    if (traced !== undefined) return traced;
+  }
+}
+
+describe("a followed item", () => {
+  it.each(["quorum", "leaderless"])("is the same after checkpoints, seeks and a branch in %s mode", async (mode) => {
+    const walk = await startWalk({ cluster: { replicas: 3, mode }, workload: { clients: 3, writesPerSecond: 150 } });
+    await walk.give({ kind: "crash", replicaId: replicaId(3) });
+    await walk.write(1, 10);
+    await walk.wait(12_000);
+    await walk.write(2, 11);
+    await walk.wait(100);
+    expect(await traceAfresh(walk)).toEqual(walk.item);
+    await walk.session.seek(seconds(13));
+    await walk.give({ kind: "restart", replicaId: replicaId(3) });
+    await walk.read(3);
+    await walk.step();
+    expect(walk.item.prices).not.toContain(1_100);
+    expect(await traceAfresh(walk)).toEqual(walk.item);
+  });
+
+  it("stays where it is if only other traffic follows", async () => {
+    const walk = await startWalk({ ...QUORUM, workload: { clients: 3, writesPerSecond: 30 } });
+    expect(await walk.step()).toBe(false);
+    expect(walk.store.getState().virtualNow).toBe(seconds(2));
+    expect(walk.item.isAtEnd).toBe(true);
+    const before = walk.item.copies;
+    await walk.wait(60_000);
+    expect(walk.item.copies).not.toEqual(before);
+  });
+
+  it("does not step past a lesson's hold", async () => {
+    const walk = await startWalk(QUORUM);
+    await walk.write(1, 10);
+    await walk.session.hold(millis(2_001));
+    expect([await walk.step(), await walk.step(), walk.item.isAtEnd]).toEqual([true, false, undefined]);
+  });
+
+  it("describes a preview's run while that is shown", async () => {
+    const walk = await startWalk(QUORUM);
+    const { inputs } = await walk.session.inputs();
+    await walk.write(1, 10);
+    await walk.wait(500);
+    await walk.session.preparePreview("without", inputs, millis(2_500));
+    await walk.session.showPreview("without");
+    expect((await walk.session.pull(PRODUCT)).followed?.operations).toEqual([]);
+  });
+
+  it("reaches a new replica, and leaves a removed one out", async () => {
+    const walk = await startWalk(QUORUM);
+    await walk.write(1, 10);
+    await walk.give({ kind: "replaceReplica", replicaId: replicaId(3) });
+    await walk.wait(10_000);
+    expect(walk.item.operations).toMatchObject([{ fate: "everywhere", holders: [1, 2, 4] }]);
+  });
+
+  it("is discarded by a restore, without making the restored copies stale", async () => {
+    const walk = await startWalk({ ...QUORUM, actions: [{ at: "1s", do: "backup" }] });
+    await walk.write(1, 10);
+    await walk.wait(500);
+    await walk.give({ kind: "restoreBackup" });
+    expect(walk.item.operations).toMatchObject([{ fate: "discarded", holders: [] }]);
+    expect(walk.item.copies.map(({ isStale }) => isStale)).toEqual([false, false, false]);
+  });
+
+  it("finds the shard of a new product", async () => {
+    const scenario = { cluster: { replicas: 3 }, shards: { count: 4, machines: 4 } };
+    const { payload, embedding } = present((await startWalk(scenario)).item.latest, "a product");
+    const walk = await startWalk(scenario, "my-1");
+    expect(walk.item.copies.flatMap(({ applied }) => applied)).toEqual([]);
+    await walk.give({
+      kind: "write",
+      client: clientId(1),
+      draft: { kind: "put", id: "my-1", payload, values: embedding.values },
+    });
+    expect(await walk.step()).toBe(true);
+    await walk.session.showShard(walk.item.shard);
+    expect((await walk.session.pull()).receipts).toHaveLength(1);
+  });
+});

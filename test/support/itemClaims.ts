@@ -1,0 +1,366 @@
+// Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
+import { present } from "../../src/base/assert.ts";
+import { type Address, isReplica } from "../../src/base/ids.ts";
+import { datasetByName } from "../../src/data/dataset.ts";
+import { countAwaitedReplicas } from "../../src/model/cluster/membership.ts";
+import { getShard } from "../../src/model/cluster/run.ts";
+import type { InFlightMessage } from "../../src/model/cluster/world.ts";
+import { createRun, replay } from "../../src/model/history/replay.ts";
+import { itemIdOf } from "../../src/model/leaderless/versionStore.ts";
+import { linkKey } from "../../src/model/network/network.ts";
+import { addObserver } from "../../src/model/observers/combineObservers.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
+import type { FollowedItem } from "../../src/model/protocol/following/followedItem.ts";
+import { compareVersions, type ItemPayload, type Operation } from "../../src/model/protocol/item.ts";
+import type { Message } from "../../src/model/protocol/network/messages.ts";
+import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
+import { shownName } from "../../src/view/names/shownNames.ts";
+
+const GONE = "gone";
+
+function priceOf(payload: ItemPayload | undefined): string {
+  return payload?.kind === "product" ? String(payload.priceCents) : GONE;
+}
+
+function parsePrice(text: string): string {
+  return text.startsWith("€") ? String(Math.round(Number.parseFloat(text.slice(1)) * 100)) : GONE;
+}
+
+function writtenPrice(operation: Operation): string {
+  return priceOf(operation.kind === "put" ? operation.payload : undefined);
+}
+
+const VALUE = "(€[\\d.]*\\d(?: v\\d+)?|[Tt]he delete|nothing)";
+const NAMES = "(\\d replicas|[rmc]\\d(?:(?:, | and )[rmc]\\d)*)";
+const ANSWER = "(€.*\\d|nothing|\\d siblings)";
+
+/** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
+const RULES =
+  /^(You |Only the leader|A read (sees|found)|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|copy counts|coordinator compares|crash does|later write|disk lost)|The newest version|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It cannot act|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+
+export function createItemOracle(first: RunInputs, id: string, shard: number) {
+  const dataset = datasetByName(first.config.workload.dataset, first.config.workload.embedding);
+  const run = createRun(first, dataset);
+  const { state, replicas } = getShard(run, shard);
+  let last: {
+    actor?: Address;
+    flight?: InFlightMessage | undefined;
+    sent: { to: Address; message: Message }[];
+    facts: string[];
+  } = { sent: [], facts: [] };
+  const answers: { client: Address; by: Address; prices: string[]; isStale: boolean }[] = [];
+  const asked = new Map<number, number>();
+  const acknowledged: { at: number; price: string; version: Parameters<typeof compareVersions>[0] }[] = [];
+  const repaired = new Set<Address>();
+  const note = (actor: Address, effects: readonly object[], flight: InFlightMessage | undefined) => {
+    last = {
+      actor,
+      flight,
+      facts: [],
+      sent: effects.filter((one): one is (typeof last.sent)[number] => "message" in one),
+    };
+  };
+  addObserver(state, {
+    replica: (actor, { effects }, flight) => {
+      note(actor, effects, flight);
+      const message = flight?.message;
+      const isRepair = message?.kind === "heldVersions" || (message?.kind === "store" && message.reason === "repair");
+      if (isRepair && effects.some(({ kind }) => kind === "persist")) repaired.add(actor);
+    },
+    client: (actor, { effects, at }, flight) => {
+      note(actor, effects, flight);
+      for (const { message } of last.sent)
+        if (message.kind === "readRequest" && !asked.has(message.requestId)) asked.set(message.requestId, at);
+      const reply = flight?.message;
+      if (reply?.kind !== "clientReply" || reply.answer.kind !== "answered" || reply.answer.answer.kind !== "item")
+        return;
+      const { item } = reply.answer.answer;
+      const earlier = acknowledged.filter((one) => one.at <= (asked.get(reply.requestId) ?? 0));
+      const isStale = item === undefined || earlier.some(({ version }) => compareVersions(version, item.version) > 0);
+      answers.push({ client: actor, by: reply.answer.answeredBy, prices: carried(reply), isStale });
+    },
+    fact: ({ fact, at }) => {
+      last.facts.push(fact.kind);
+      if (fact.kind === "writeAcknowledged" && fact.operation.id === id)
+        acknowledged.push({ at, price: writtenPrice(fact.operation), version: fact.version });
+    },
+  });
+
+  const isOwn = ({ operation }: { operation: Operation }) => "id" in operation && operation.id === id;
+  function carried(message: Message | undefined): string[] {
+    if (message === undefined) return [];
+    if (message.kind === "writeRequest") return [writtenPrice(message.operation)];
+    if (message.kind === "appendEntries")
+      return message.entries.filter(isOwn).map((one) => writtenPrice(one.operation));
+    if (message.kind === "installSnapshot")
+      return message.items.filter((one) => one.id === id).map((one) => priceOf(one.payload));
+    if (message.kind === "store")
+      return message.versions.filter((one) => one.id === id).map((one) => priceOf(one.item?.payload));
+    if (message.kind !== "clientReply" || message.answer.kind !== "answered" || message.answer.answer.kind !== "item")
+      return [];
+    const { item, siblings = [] } = message.answer.answer;
+    return [item, ...siblings].map((one) => priceOf(one?.payload));
+  }
+  const member = (address: Address | undefined) =>
+    present(
+      state.members.find((one) => one.id === address),
+      "a replica",
+    );
+  const entries = (address: Address) => member(address).disk.entries.filter(isOwn);
+  const logged = (address: Address) =>
+    entries(address)
+      .filter(({ index }) => index > (replicas.get(member(address).id)?.lastApplied ?? index))
+      .map(({ operation }) => writtenPrice(operation));
+  /** The store of a running replica, or the end of a stopped replica's disk. */
+  const applied = (address: Address): string[] => {
+    const { id: replica, disk } = member(address);
+    const [store, entry] = [replicas.get(replica)?.store, entries(address).at(-1)];
+    if (store === undefined && entry !== undefined) return [writtenPrice(entry.operation)];
+    const onDisk = disk.peerDisk?.versions.get(id)?.flatMap(({ item }) => item ?? []) ?? disk.snapshot.items;
+    const items = [...(store?.items.values() ?? onDisk)].filter((item) => itemIdOf(item.id) === id);
+    return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
+  };
+  const everyone = () => state.members.map((one) => one.id);
+  const find = (name: string) =>
+    present(
+      [...everyone(), ...state.clients.map((one) => one.id)].find((one) => shownName(one) === name),
+      name,
+    );
+  /** "4 replicas" needs as many for which the test holds. */
+  const all = (names: string, holds: (address: Address) => boolean | undefined) =>
+    /^\d/.test(names)
+      ? everyone().filter(holds).length >= Number(names[0])
+      : names
+          .split(/, | and /)
+          .map(find)
+          .every(holds);
+  const shows = (address: Address, value: string) => applied(address).includes(parsePrice(value));
+  const holds = (address: Address, value: string) =>
+    shows(address, value) || logged(address).includes(parsePrice(value));
+  /** Deletes, and versions with equal prices, cannot be told apart here. */
+  const isVague = (value: string) => !/^€1\d{3}$/.test(value);
+  const lacks = (address: Address, value: string) => isVague(value) || !holds(address, value);
+  const agrees = (prices: string[], text: string) =>
+    /siblings/.test(text)
+      ? prices.length >= Number(text[0])
+      : text.split(" and ").every((one) => prices.includes(parsePrice(one)));
+  const sends = (from: string, to: string, fits: (message: Message) => boolean = () => true) =>
+    last.actor === find(from) && all(to, (one) => last.sent.some((sent) => sent.to === one && fits(sent.message)));
+  const carries = (value: string) => (message: Message) => carried(message).includes(parsePrice(value));
+  const replies = (kind: string) => (message: Message) =>
+    message.kind === "clientReply" && message.answer.kind === kind;
+  const acknowledges = () => last.sent.some(({ message }) => replies("acknowledged")(message));
+  const confirms = (message: Message | undefined) =>
+    message?.kind === "stored" || (message?.kind === "appendReply" && message.success);
+  const got = (from: string) => last.flight?.from === find(from);
+  const actor = () => present(last.actor, "an event");
+  const isCut = (from: Address, to: Address) => state.network.links.get(linkKey(from, to))?.cut;
+  const receipts = (value: string) =>
+    monitorOf(state).receipts.filter(({ write }) => writtenPrice(write.operation) === parsePrice(value));
+  const hasOutcome = (value: string, outcome: string) => receipts(value).some(({ write }) => write.outcome === outcome);
+  const isAcknowledged = (value: string) => acknowledged.some(({ price }) => price === parsePrice(value));
+  const losses = () => computeLosses(state, monitorOf(state));
+  const isAmong = (value: string, writes: Iterable<{ requestId: number }>) =>
+    [...writes].some(({ requestId }) => receipts(value).some(({ write }) => write.requestId === requestId));
+  const isLost = (value: string) => receipts(value).some((one) => one.isLost) || isAmong(value, losses().doomed);
+  const isLater = (later: string, earlier: string) => {
+    const [a, b] = [receipts(later)[0]?.version, receipts(earlier)[0]?.version];
+    return isVague(later) || isVague(earlier) || !a || !b || compareVersions(a, b) > 0;
+  };
+  const hints = (address: Address) =>
+    member(address).disk.peerDisk?.hints.filter(({ stored }) => stored.id === id) ?? [];
+  const onDisks = () =>
+    new Set(state.members.flatMap(({ disk }) => disk.peerDisk?.versions.get(id) ?? []).map((one) => one.requestId));
+  const isOfKind = (kind: string, message: Message | undefined) =>
+    ({
+      "Read repair": ["repair", "heldVersions"],
+      "A hint": ["letter"],
+      "Anti-entropy": ["antiEntropy"],
+      "A snapshot": ["installSnapshot"],
+    })[kind]?.includes(message?.kind === "store" ? message.reason : (message?.kind ?? "")) === true;
+  const REPAIR = "(Read repair|A hint|Anti-entropy|A snapshot)";
+  const settings = () => state.config.cluster.leaderless;
+  /** What "it" stands for: the caption's first value. */
+  let it = "";
+
+  // In a pattern, # is a value, @ one or more names, and % an answer.
+  const claims: Record<string, (a: string, b: string, c: string, d: string) => boolean | undefined> = {
+    "@ sends # to @": (from, value, to) => sends(from, to, carries(value)),
+    "@ sends a read to @": (from, to) => sends(from, to, ({ kind }) => kind === "readRequest"),
+    "@ (?:logs|stores) #(?: and sends it to @)?": (who, value, to) =>
+      holds(find(who), value) && (!to || sends(who, to, carries(value))),
+    "@ has stored #(?:, and tells @)?": (who, value, to) =>
+      holds(find(who), value) && (!to || sends(who, to, confirms)),
+    "@ (?:stores|commits) # and acknowledges it(?: at once)?": (who, value) =>
+      shows(find(who), value) && acknowledges(),
+    "@ acknowledges # to @": (who, _, to) => sends(who, to, replies("acknowledged")),
+    "@ (?:commits|applies|now holds) #": (who, value) => last.actor === find(who) && shows(find(who), value),
+    "@ rolls back #": (who, value) => last.facts.includes("rolledBack") && lacks(find(who), value),
+    "@ becomes the leader(?:, (with|without) #)?": (who, has, value) =>
+      last.facts.includes("becameLeader") &&
+      (!has ||
+        isVague(value) ||
+        entries(find(who)).some((one) => writtenPrice(one.operation) === parsePrice(value)) === (has === "with")),
+    "@ tells @ that # is committed": (from, to, value) =>
+      sends(
+        from,
+        to,
+        (message) =>
+          message.kind === "appendEntries" &&
+          entries(find(from)).some(
+            (one) => writtenPrice(one.operation) === parsePrice(value) && one.index <= message.leaderCommit,
+          ),
+      ),
+    "@ sends its own entries to @": (from, to) => sends(from, to, ({ kind }) => kind === "appendEntries"),
+    "They conflict with the log that holds #": (value) => everyone().some((one) => holds(one, value)),
+    "@ confirms # to @": (from, _, to) => sends(from, to, confirms),
+    "@ tells @ that # got no quorum in time": (from, to) => sends(from, to, replies("undecided")),
+    "@ turns @'s request away": (from, to) => sends(from, to) && !acknowledges(),
+    "@ was (not serving as the leader|down, and its machine refused the connection)": (_, why) =>
+      [last.flight, ...last.sent].some(
+        (one) => one && replies(why.startsWith("not") ? "notLeader" : "refused")(one.message),
+      ),
+    "@ learns that @ has received #": (_, from) => got(from) && confirms(last.flight?.message),
+    "@ has confirmed that it arrived": (from) => got(from) && confirms(last.flight?.message),
+    "(?:With @'s reply, t|T)he write has enough copies": (from) => (!from || got(from)) && acknowledges(),
+    "It waits for no other replica": () => everyone().every((one) => one === last.actor || lacks(one, it)),
+    "The copies are only now leaving": () => last.sent.some(({ message }) => carries(it)(message)),
+    "The followers have yet to learn of the commit": () => isVague(it) || everyone().some((one) => !shows(one, it)),
+    "@ needs (\\d) of (\\d) copies to acknowledge a write": (who, needed, total) =>
+      Number(total) === state.members.length &&
+      [countAwaitedReplicas(state), member(find(who)).status.awaited?.length].includes(Number(needed)),
+    "No client waits for this reply": () => !acknowledges(),
+    "It is only in the log, so reads do not see it": () => logged(actor()).includes(parsePrice(it)),
+    "# is only in its log": (value) => logged(actor()).includes(parsePrice(value)),
+    "The leader ha(?:d already committed it, so it is applied at once|s announced that the write is committed)": () =>
+      shows(actor(), it) && member(actor()).status.role === "follower",
+    "Enough replicas have stored its log up to this write": () => member(actor()).status.role === "leader",
+    [`${REPAIR} gives @ #`]: (kind, who, value) => isOfKind(kind, last.flight?.message) && shows(find(who), value),
+    [`${REPAIR} takes # from @ to @`]: (kind, value, from, to) =>
+      sends(from, to, (message) => isOfKind(kind, message) && carries(value)(message)),
+    "Read repair has updated @": (names) => all(names, (one) => repaired.has(one)),
+    "Last write wins discards #, whose timestamp is earlier": (value) => lacks(actor(), value) && isLater(it, value),
+    "@ keeps # instead of #": (who, kept, other) => shows(find(who), kept) && lacks(find(who), other),
+    "@ now keeps %": (who, text) => agrees(applied(find(who)), text),
+    "@ keeps # as a hint for @": (who, value, names) =>
+      all(names, (one) =>
+        hints(find(who)).some(({ to, stored }) => to === one && priceOf(stored.item?.payload) === parsePrice(value)),
+      ),
+    "@ drops a hint": (who) => last.actor === find(who),
+    "A hint waits for delivery": () => everyone().some((one) => hints(one).length > 0),
+    "Anti-entropy can repair that": () => settings()?.antiEntropy !== false,
+    "A read can repair that": () => settings()?.readRepair !== "off",
+    "@ asks @ for the current version": (from, to) =>
+      sends(from, to, ({ kind }) => /^(askVersions|readProbe|readWait)$/.test(kind)),
+    "@ answers @ with %": (from, to, text) =>
+      sends(from, to, (message) => isReplica(find(to)) || agrees(carried(message), text)),
+    "That is what its own store holds": () => it === "" || shows(actor(), it),
+    "(?:\\w+ hears that )?@ (?:has|answered with) %": got,
+    "With @'s reply, enough replicas have answered": got,
+    "(?:A|The) message from @ (?:reaches|changes nothing on) @": (from, to) => got(from) && last.actor === find(to),
+    "@ receives @'s read": (_, from) => got(from),
+    "It already has #": (value) => holds(actor(), value),
+    "@ is paused or busy, so any reply has to wait": (who) =>
+      member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
+    "@ read % from @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
+      answers.some(
+        (one) =>
+          one.client === find(client) &&
+          one.by === find(by) &&
+          agrees(one.prices, text) &&
+          (text === "nothing" || one.isStale === Boolean(stale)),
+      ),
+    "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
+    "No newer write had been acknowledged when the read began": () => answers.length > 0,
+    "@ got no answer to its read": () => asked.size > answers.length,
+    "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
+      state.clients.some((one) => one.id === find(who) && one.open.length > 0),
+    "It has asked @": (name) => state.clients.some(({ open }) => open.some(({ target }) => target === find(name))),
+    "@ waits for # to be acknowledged": (_, value) => hasOutcome(value, "pending"),
+    "@ learns that # is acknowledged": (_, value) => last.facts.includes("writeAcknowledged") && isAcknowledged(value),
+    "@ stops waiting for #": (_, value) => last.facts.includes("writeUnknown") && hasOutcome(value, "unknown"),
+    "The outcome of # is unknown to @": (value) => hasOutcome(value, "unknown"),
+    "@ gives up on #": (_, value) => hasOutcome(value, "failed"),
+    "# was refused": (value) => hasOutcome(value, "failed"),
+    "No replica (?:has it|took .*)|# is gone from every disk": () => everyone().every((one) => lacks(one, it)),
+    "It was never acknowledged, so it does not count as lost|@ does not know that, because .*": () =>
+      hasOutcome(it, "unknown"),
+    "@ has its acknowledgement, so the write is complete": () => isAcknowledged(it),
+    "Every replica has it": () => everyone().every((one) => holds(one, it)),
+    "Every replica has (?:it now|#)|# is on every replica": () => everyone().every((one) => shows(one, it)),
+    "It is only on @": (names) => all(names, (one) => holds(one, it)) && everyone().some((one) => lacks(one, it)),
+    "# is acknowledged, and on (\\d) of \\d replicas": (value, count) =>
+      isAcknowledged(value) &&
+      (isVague(value) || everyone().filter((one) => holds(one, value)).length === Number(count)),
+    "@ ha(?:s|ve) not applied it": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
+    "# was acknowledged, but is at risk": (value) => isAmong(value, losses().pending),
+    "# was acknowledged, but is lost|An acknowledged write is lost": () => isLost(it),
+    "# was replaced by #( on every replica)?": (old, value, everywhere) =>
+      isLater(value, old) && (!everywhere || everyone().every((one) => shows(one, value))),
+    "# has already replaced it": (value) => isLater(value, it),
+    "The writes conflicted, .*|There is no leader, so .*": () => state.config.cluster.mode === "leaderless",
+    "That write came from the other traffic": () => state.config.workload.writesPerSecond > 0,
+    "The product now has \\w+ prices|There are now \\w+ conflicting versions": () => onDisks().size > 1,
+    "# and # were written without knowing of each other": (...values) =>
+      values.slice(0, 2).every((value) => isVague(value) || everyone().some((one) => shows(one, value))),
+    "Each reached its quorum and was acknowledged": () =>
+      state.writes.every(({ requestId, outcome }) => outcome === "acknowledged" || !onDisks().has(requestId)) ||
+      onDisks().size > 2,
+    "They are kept as siblings": () => everyone().some((one) => applied(one).length > 1),
+    "@ is down, but # is still in flight": (who, value) =>
+      !member(find(who)).alive &&
+      state.queue
+        .unordered()
+        .some((one) => one.kind === "message" && one.from === find(who) && carries(value)(one.message)),
+    "The write can still reach @": (names) => all(names, (one) => member(one).alive),
+    "@ (?:is|are) down": (names) => all(names, (one) => !member(one).alive),
+    "@ (?:is|are) paused": (names) => all(names, (one) => member(one).conditions.paused),
+    "@ (?:is|are) cut off from @": (names, others) =>
+      all(names, (one) => all(others, (other) => isCut(one, other) || isCut(other, one))),
+    "The links? to @ (?:is|are) cut": (names) => all(names, (one) => isCut(actor(), one)),
+    "There is no leader": () => [...replicas.values()].every(({ role }) => role !== "leader"),
+  };
+  const patterns = Object.entries(claims).map(([pattern, check]) => ({
+    pattern: new RegExp(`^(?:${pattern.replaceAll("#", VALUE).replaceAll("@", NAMES).replaceAll("%", ANSWER)})\\.$`),
+    check,
+  }));
+
+  return {
+    /** Returns the run hash. The moment must not lie before the previous one. */
+    moveTo: (inputs: RunInputs, moment: RunMoment) => replay(inputs, dataset, moment, run).hash(),
+    listWrongLabels: ({ copies, messages }: FollowedItem): string[] => [
+      ...everyone().flatMap((replica) => {
+        const copy = copies.find(({ replicaId }) => replicaId === replica);
+        const prices = (versions = copy?.applied ?? []) => versions.map(({ payload }) => priceOf(payload));
+        const label = [prices().sort().join() || GONE, prices(copy?.logged), copy?.hints.length, copy?.isStopped].join(
+          "|",
+        );
+        const actual = [applied(replica).sort(), logged(replica), hints(replica).length, !member(replica).alive].join(
+          "|",
+        );
+        const version = replicas.get(replica)?.store.items.get(id)?.version;
+        const isWronglyStale =
+          copy?.isStale && version && acknowledged.every((one) => compareVersions(one.version, version) <= 0);
+        return label === actual && !isWronglyStale ? [] : `${shownName(replica)} shows ${label}, but has ${actual}`;
+      }),
+      ...state.queue.unordered().flatMap((one) => {
+        if (one.kind !== "message" || !isReplica(one.from) || !isReplica(one.to) || carried(one.message).length === 0)
+          return [];
+        const label = messages.find(({ flight }) => flight === one.id)?.versions[0];
+        return label && priceOf(label.payload) === carried(one.message).at(-1)
+          ? []
+          : `message ${one.id} is mislabelled`;
+      }),
+    ],
+    listFalseClaims(caption: string): string[] {
+      it = new RegExp(VALUE).exec(caption)?.[0] ?? "";
+      return caption.split(/(?<=\.) /).flatMap((sentence) => {
+        const claim = patterns.find(({ pattern }) => pattern.test(sentence));
+        if (claim === undefined) return RULES.test(sentence) ? [] : `unchecked: ${sentence}`;
+        const [, a = "", b = "", c = "", d = ""] = claim.pattern.exec(sentence) ?? [];
+        return claim.check(a, b, c, d) ? [] : `false: ${sentence}`;
+      });
+    },
+  };
+}

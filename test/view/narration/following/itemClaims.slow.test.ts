@@ -1,0 +1,115 @@
+// Follows a product through random writes, reads and faults, and checks everything that the page would say about it.
+import { describe, expect, it } from "vitest";
+import { clientId, replicaIds } from "../../../../src/base/ids.ts";
+import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { createItemOracle } from "../../../support/itemClaims.ts";
+import { type ItemWalk, PRODUCT, startWalk } from "../../../support/itemWalk.ts";
+import { createPicker, type Pick } from "../../../support/seededPicker.ts";
+
+const CLUSTERS = {
+  async: { cluster: { mode: "async" } },
+  quorum: { cluster: { mode: "quorum", readPolicy: "quorum" } },
+  sync: { cluster: { mode: "sync" } },
+  controller: { cluster: { mode: "sync", controller: {} } },
+  leaderless: { cluster: { mode: "leaderless", writeQuorum: 2 } },
+  "read repair": {
+    cluster: { mode: "leaderless", writeQuorum: 1, leaderless: { hintedHandoff: false, antiEntropy: false } },
+  },
+  siblings: {
+    cluster: { mode: "leaderless", writeQuorum: 1, readQuorum: 1, leaderless: { conflictRule: "siblings" } },
+  },
+  shards: { cluster: { mode: "async" }, shards: { count: 2, machines: 5 } },
+};
+
+function pickFault(pick: Pick, replicas: number): UserCommand {
+  const [replicaId, other] = [pick(...replicaIds(replicas)), pick(...replicaIds(replicas))];
+  return pick<UserCommand>(
+    { kind: "crash", replicaId },
+    { kind: "crash", replicaId, silent: false },
+    { kind: pick("restart", "resume"), replicaId },
+    { kind: pick("restart", "pause", "wipe"), replicaId },
+    { kind: "slow", replicaId, factor: 5 },
+    { kind: "cut", from: replicaId, to: other },
+    { kind: "partition", groups: [[replicaId, clientId(pick(1, 2, 3))]] },
+    { kind: "heal" },
+  );
+}
+
+async function startOracle(walk: ItemWalk) {
+  const oracle = createItemOracle((await walk.session.inputs()).inputs, PRODUCT, walk.item.shard);
+  const catchUp = async () => {
+    const { inputs, at, events } = await walk.session.ask("progress");
+    const hash = walk.store.getState().runHash;
+    expect(oracle.moveTo(inputs, { at, events, hash })).toBe(hash);
+  };
+  return { ...oracle, catchUp };
+}
+
+describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, scenario) => {
+  const seeds = Array.from({ length: caseCount(30, 2) }, (_, at) => 100 * name.length + at);
+  it.each(seeds)("has true labels and captions, and steps that Back reverses (seed %i)", async (seed) => {
+    const pick = createPicker(seed);
+    const replicas = pick(3, 5);
+    const workload = { clients: 3, writesPerSecond: pick(0, 0, 20) };
+    const walk = await startWalk({ ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } });
+    const oracle = await startOracle(walk);
+    const problems = new Set<string>();
+    const check = async () => {
+      await oracle.catchUp();
+      const { item, story, caption } = walk;
+      const isLong = story !== undefined && (story.sentence.length > 60 || story.reason.length > 110);
+      const found = [
+        ...oracle.listWrongLabels(item),
+        ...(story ? oracle.listFalseClaims(caption) : []),
+        ...(isLong ? ["too long"] : []),
+      ];
+      for (const problem of found) problems.add(`${problem} <${caption}>`);
+    };
+    for (let turn = 0; turn < 16; turn += 1) {
+      const client = pick(1, 2, 3);
+      const action =
+        turn === 0
+          ? "write"
+          : pick("write", "write", "write", "read", "read", "delete", "fault", "fault", "fault", "wait", "recover");
+      if (action === "write") await walk.write(client, 1_000 + turn);
+      else if (action === "read") await walk.read(client);
+      else if (action === "wait") await walk.wait(pick(15, 400, 2_500));
+      else if (action === "fault") await walk.give(pickFault(pick, replicas));
+      else if (action === "delete")
+        await walk.give({ kind: "write", client: clientId(client), draft: { kind: "delete", id: PRODUCT } });
+      else
+        await walk.give(
+          { kind: "heal" },
+          ...replicaIds(replicas).map((replicaId) => ({ kind: "restart", replicaId }) as const),
+        );
+      await check();
+      for (let left = pick(2, 3, 6, 14); left > 0 && (await walk.step()); left -= 1) await check();
+      await check();
+    }
+    expect([...problems]).toEqual([]);
+
+    const view = () => [walk.store.getState().runHash, walk.item];
+    const passed = [];
+    await walk.step("back");
+    while (passed.length < 8 && walk.item.stepCount > 1) {
+      passed.unshift(view());
+      await walk.step("back");
+    }
+    expect(passed).not.toEqual([]);
+    for (const expected of passed) {
+      await walk.step();
+      expect(view()).toEqual(expected);
+    }
+  });
+});
+
+it("finds a wrong label, a false claim and an unknown sentence", async () => {
+  const walk = await startWalk({ cluster: { replicas: 3, mode: "quorum", leader: "r1" } });
+  const [oracle, before] = [await startOracle(walk), walk.item];
+  await walk.write(1, 1_000);
+  await walk.stepUntil(/r1 logs/);
+  await oracle.catchUp();
+  expect(oracle.listWrongLabels(before)).toHaveLength(3);
+  expect(oracle.listFalseClaims("r1 commits €1000. r2 is down. All is well.")).toHaveLength(3);
+});
