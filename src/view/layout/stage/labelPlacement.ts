@@ -221,8 +221,19 @@ export function placeCard(
   const isAmbiguous = (spot: AnchoredBox): boolean =>
     sizes.backlogLines === 2 && arrangement.stands.length === 5 && spot.side === "beside" && !isOutwards(spot);
   const mayCoverLinks = (spot: AnchoredBox): boolean => (sizes.isNarrow ? spot.side === "below" : !isAmbiguous(spot));
+  const isTop =
+    arrangement.stands.length > 1 && arrangement.stands.every((other) => other === owner || other.y > owner.y);
+  // Labelled messages need the inside of the ring.
+  const isInside = (spot: AnchoredBox): boolean =>
+    spot.side === "beside"
+      ? !isOutwards(spot)
+      : spot.side === "above"
+        ? owner.y > centreOf(arrangement.field).y
+        : isTop;
+  const keepsOutside = sizes.copy && sizes.clientLabel && !owner.own && arrangement.regions.length === 0;
+  const allowed = [...beside, ...spots].filter((spot) => !(keepsOutside && isInside(spot)));
   const first = (isOnLinks: boolean) =>
-    [...beside, ...spots].find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && mayCoverLinks(spot)));
+    allowed.find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && mayCoverLinks(spot)));
   const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
   return spot && asCard(spot, owner, arrangement.field);
 }
@@ -238,6 +249,8 @@ export function clientLinkLength({ scale }: StageSizes): number {
 const CLIENT_OFFSETS = [0, 20, -20, 40, -40, 60, -60, 90, -90, 120, -120, 150, -150]
   .flatMap((degrees) => [1, 0.6, 1.5, 2.2, 3].map((length) => ({ angle: (degrees * Math.PI) / 180, length })))
   .toSorted((a, b) => Math.abs(a.angle) + Math.abs(a.length - 1) - Math.abs(b.angle) - Math.abs(b.length - 1));
+
+const LABELLED_LINK_FACTOR = 1.65;
 
 /** Space above a client for the status icon of its last request. */
 const STATUS_ICON_HEIGHT = 8;
@@ -256,12 +269,14 @@ export function placeClient(
     Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2 ? [-1, 1] : arrangement.isUneven ? [out, -out] : [out];
   const down = owner.y > centre.y ? 1 : -1;
   const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((one) => one.owner === owner);
+  // Beside the top replica, there is space for a link that holds a labelled message.
+  const usual = clientLinkLength(sizes) * (sizes.copy && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
   let underCard: ClientPlacement | undefined;
   for (const { angle, length } of CLIENT_OFFSETS) {
     for (const side of sides) {
       const heading = { x: side * Math.cos(angle), y: down * Math.sin(angle) };
       const half = Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
-      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * clientLinkLength(sizes)) + half);
+      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * usual) + half);
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
       const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
       const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);

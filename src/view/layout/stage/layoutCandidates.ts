@@ -30,6 +30,8 @@ const PENALTY_FACTORS = {
   noMap: 0.35,
   columns: 0.3,
   noClients: 0.2,
+  /** A followed write begins and ends at a client. */
+  noFollowedClients: 0.02,
 };
 
 /** Up to this many replicas, every link is long enough to follow a message and none runs under a large card. */
@@ -72,6 +74,6 @@ function arrangementsFor(members: StageMembers): readonly (readonly [StageShape,
     ["ring", "beside", share],
     ["ring", "between", share * PENALTY_FACTORS.between],
     ["ring", "columns", share * PENALTY_FACTORS.columns],
-    ["ring", "none", share * PENALTY_FACTORS.noClients],
+    ["ring", "none", share * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
   ];
 }

@@ -31,10 +31,15 @@ function appendGroup(parent: Element, state: string, versions: readonly ItemVers
     appendHtml(words, "span", "copy-note").append(at < notes.length - 1 ? `${note},` : note);
 }
 
+/** A label that is too large by more than this factor abbreviates "in its log". */
+const MAX_SHRINK = 1.08;
+
 /** Long values first lose their icons, and then shrink. */
-function fitContent(label: HTMLElement, content: HTMLElement, { width, height, textSize }: CopySpace): void {
+function fitContent(label: HTMLElement, content: HTMLElement, { width, height, textSize, isCompact }: CopySpace): void {
   const measureOverflow = (): number => Math.max(content.offsetWidth / width, content.offsetHeight / height);
   for (const icon of [...content.querySelectorAll(".copy-icon")].reverse()) if (measureOverflow() > 1) icon.remove();
+  const loggedNote = content.querySelector("[data-state=logged] .copy-note");
+  if (isCompact && loggedNote && measureOverflow() > MAX_SHRINK) loggedNote.textContent = "log";
   for (let size = textSize - 1; size >= SMALL_TEXT_SIZE && measureOverflow() > 1; size -= 1)
     writeStyle(label, "font-size", `${size}px`);
   if (measureOverflow() > 1) writeStyle(content, "zoom", String(1 / measureOverflow()));
@@ -49,6 +54,7 @@ export function appendCopyLabel(card: Element, copy: ReplicaCopy, reserved: Copy
   writeBox(label, { width: space.width, height: space.height });
   writeStyle(label, "font-size", `${space.textSize}px`);
   const content = appendHtml(label, "span", "copy-content");
+  writeStyle(content, "max-width", `${space.width}px`);
   const notes = listCopyNotes(copy);
   const state = copy.isStale ? "stale" : copy.isStopped ? "stopped" : "applied";
   appendGroup(content, state, copy.applied.slice(0, MAX_DRAWN_SIBLINGS), notes.applied);

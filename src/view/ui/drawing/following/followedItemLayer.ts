@@ -1,5 +1,5 @@
 /** Adds the followed item to the stage: every replica's version, the clients' captions and the labelled messages. */
-import type { ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
+import type { ItemMessage, ReplicaCopy } from "../../../../model/protocol/following/followedItem.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import { listFollowingVariants } from "../../../layout/following/followingVariants.ts";
 import type { Box } from "../../../layout/geometry.ts";
@@ -21,6 +21,7 @@ import "./following.css";
 
 /** Further messages are drawn like those of other items. */
 const MAX_LABELLED_MESSAGES = 24;
+const MIN_ROOMY_TEXT_SIZE = 15;
 
 interface PlacedCopy {
   readonly copy: ReplicaCopy;
@@ -28,9 +29,17 @@ interface PlacedCopy {
   readonly space: CopySpace;
 }
 
+/** On a crowded stage, the longest labels would not fit near their links. */
+function formatLabel(message: ItemMessage, isLost: boolean, isCompact: boolean): string {
+  const text = isCompact && message.role === "acknowledged" ? "✓ ack" : formatMessageLabel(message);
+  return isLost ? `× ${text.replace("✓ ", "")}${isCompact ? "" : " dropped"}` : text;
+}
+
 /** Messages on short links have the fewest places to choose from, so they come first. Lost messages come last. */
 function listMessages(frame: Frame, layout: StageLayout, linkLabels: readonly Box[]): readonly LabelledMessage[] {
   const { followed, flights, virtualNow, config } = frame;
+  const isCompact = layout.sizes.copy?.isCompact ?? true;
+  const textSize = Math.max(layout.sizes.textSize, isCompact ? 0 : MIN_ROOMY_TEXT_SIZE);
   const taken = withBoxes({ ...layout.taken, walls: [] }, linkLabels);
   const messages = (followed?.messages ?? []).flatMap((message): readonly LabelledMessage[] => {
     const flight = flights.find(({ id }) => id === message.flight);
@@ -39,7 +48,7 @@ function listMessages(frame: Frame, layout: StageLayout, linkLabels: readonly Bo
     if (flight.lostAt === undefined && flight.deliverAt < virtualNow) return [];
     const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
     const hue = messageHue(flight, config.cluster, stageHues(frame));
-    return [{ flight, path, text: formatMessageLabel(message), hue, isLost, textSize: layout.sizes.textSize, taken }];
+    return [{ flight, path, text: formatLabel(message, isLost, isCompact), hue, isLost, textSize, taken }];
   });
   return messages
     .sort((a, b) => Number(a.isLost) - Number(b.isLost) || linkPathLength(a.path) - linkPathLength(b.path))

@@ -23,20 +23,20 @@ export interface MessageLabel {
   readonly remove: () => void;
 }
 
-const ARROW_LENGTH = 9;
+const ARROW_LENGTH = 14;
 
 export function createMessageLabel(labels: Element, routes: Element, message: LabelledMessage): MessageLabel {
   const { flight, path, text, hue, isLost, textSize, taken } = message;
   const look = { "data-hue": hue, "data-lost": isLost ? "" : undefined };
   const element = appendHtml(labels, "span", "message-label", { ...look, "data-flight": flight.id });
   writeStyle(element, "font-size", `${textSize}px`);
-  element.append(isLost ? `× ${text} lost` : text);
+  element.append(text);
   const size = { width: element.offsetWidth, height: element.offsetHeight };
   const heading = direction(path.a, path.b);
   const origin = { x: 0, y: 0 };
   const base = rayToEdge(origin, heading, boxCentredAt(origin, size));
   appendSvg(appendSvg(element, "svg"), "path", "", {
-    d: `M0-6L${ARROW_LENGTH} 0L0 6Z`,
+    d: `M2-5.5L${ARROW_LENGTH} 0L2 5.5L5 0Z`,
     transform: `matrix(${heading.x} ${heading.y} ${-heading.y} ${heading.x} ${base.x} ${base.y})`,
   });
   // A solid line would make a blocked link look healthy.

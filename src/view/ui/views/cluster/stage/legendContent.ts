@@ -91,8 +91,9 @@ const ORDER: readonly MessageShape[] = [
 
 /** Stores in `seen` the shapes of a frame, with their colours and the current virtual time. */
 export function recordVisibleShapes(frame: Frame, seen: Map<MessageShape, SeenShape>): void {
+  // A labelled message explains itself.
   for (const flight of frame.flights)
-    if (isInFlight(flight, frame.virtualNow))
+    if (isInFlight(flight, frame.virtualNow) && !frame.followed?.messages.some((one) => one.flight === flight.id))
       seen.set(flight.shape, { at: frame.virtualNow, hue: messageHue(flight, frame.config.cluster, stageHues(frame)) });
 }
 
