@@ -83,6 +83,9 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await expect(receipt(page, "€29.90")).toBeVisible();
   await seekAndWait(page, 5.1);
   await expect(receipt(page, "€29.90")).toContainText("1 of 3 replicas");
+  // While the panel is open, the headline is about its product.
+  const close = panel.getByRole("button", { name: "Close the panel" });
+  await close.click();
   await readSettledState(page);
   // By now r1 has stored everything that was replicated before the partition.
   const committed = await readCardValue(minority, "commit");
@@ -96,7 +99,9 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await seekAndWait(page, 10);
   await expect(headline(page)).toContainText("r1's client must wait");
   await expect.poll(() => readCardValue(leader(page), "commit")).toBeGreaterThan(majority);
+  await openPanel(page, "Write");
   await expect(receipt(page, "€29.90")).toContainText("outcome unknown: it may have succeeded");
+  await close.click();
   expect(await readCardValue(minority, "commit")).toBe(committed);
 
   await healPartitionButton(page).click();

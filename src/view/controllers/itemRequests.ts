@@ -34,6 +34,8 @@ export async function sendItemRequest(
   command: Extract<Command, { kind: "write" | "read" | "retry" }>,
   onProblem = ({ message }: CommandProblem): void => services.store.getState().notify(withShownNames(message)),
 ): Promise<boolean> {
+  // On a phone, an earlier notice would cover the headline.
+  services.store.getState().leaveNotice();
   const outcome = await notifyOnError(services, async () => {
     await afterPreview(services, () => services.session.pause());
     return tryCommand(services, command);

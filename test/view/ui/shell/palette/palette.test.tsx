@@ -26,6 +26,7 @@ describe("the palette's search", () => {
     ["split brain", ["r2: Leadership › Force promotion", "Check quorum", "Create two leaders", "Forced promotion"]],
     ["CAP", ["Replication mode…", "Partitions and split brain", "The CAP trade-off"]],
     ["strong consistency", ["Read policy", "Reading from a deposed leader"]],
+    ["traffic", ["Turn other traffic off or on"]],
     ["idempotent", ["Write panel", "Packet loss"]],
     ["node", ["Replica", "Kill r1"]],
     ["importing vectors", ["Import vectors…"]],

@@ -73,11 +73,16 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
   const list = useRef<HTMLElement>(null);
   const newest = item?.operations.findLast(({ isBackground }) => !isBackground)?.requestId;
   useEffect(() => {
-    if (newest !== undefined && list.current !== null) list.current.scrollTop = list.current.scrollHeight;
+    if (newest !== undefined && list.current !== null) list.current.scrollTop = 0;
   }, [newest]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
-    <section ref={list} className="write-operations line-above" aria-label="Writes and reads" tabIndex={0}>
+    <section
+      ref={list}
+      className="write-operations column upwards line-above"
+      aria-label="Writes and reads"
+      tabIndex={0}
+    >
       {item === undefined || item.operations.length === 0 ? (
         <p className="note pad-y-1">Your writes and reads appear here, each with its outcome.</p>
       ) : (
