@@ -270,7 +270,7 @@ export function placeClient(
   const down = owner.y > centre.y ? 1 : -1;
   const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((one) => one.owner === owner);
   // Beside the top replica, there is space for a link that holds a labelled message.
-  const usual = clientLinkLength(sizes) * (sizes.copy && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
+  const usual = clientLinkLength(sizes) * (sizes.copy && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
   let underCard: ClientPlacement | undefined;
   for (const { angle, length } of CLIENT_OFFSETS) {
     for (const side of sides) {

@@ -9,7 +9,9 @@ const PROJECTOR_TEXT_SIZES_PX = [24, 21, 18];
 function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, usual: StageLayout): boolean {
   return (
     sizes.disc >= MIN_TERM_RADIUS &&
-    (!sizes.isTerse || (sizes.backlogLines > 0 && !sizes.showsIndex)) &&
+    (!sizes.isTerse ||
+      (sizes.copy !== undefined && sizes.shows === "words") ||
+      (sizes.backlogLines > 0 && !sizes.showsIndex)) &&
     clients.length >= usual.clients.length &&
     isCrowd === usual.isCrowd &&
     (mapScale === undefined) === (usual.mapScale === undefined)

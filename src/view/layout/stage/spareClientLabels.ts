@@ -1,5 +1,6 @@
 /** Finds space for the caption of each client for which the layout has reserved none. This moves nothing. */
-import { boxCentredAt, centreOf, clampBetween } from "../geometry.ts";
+import type { ClientId } from "../../../base/ids.ts";
+import { type Box, boxCentredAt, centreOf, clampBetween } from "../geometry.ts";
 import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
@@ -11,16 +12,17 @@ const GAP = 3;
 /** Below, above and beside the client, as shares of the distance at which the two boxes touch. */
 const OFFSETS = [0, 0.5, -0.5].flatMap((shift) => [
   { x: shift, y: 1 },
-  { x: shift, y: -1 },
+  // Above the client, its status icon needs space too.
+  { x: shift, y: -1.3 },
   { x: 1, y: shift },
   { x: -1, y: shift },
 ]);
 
 export function withSpareClientLabels(layout: StageLayout): StageLayout {
   let { taken } = layout;
-  const clients = layout.clients.map((client) => {
-    if (client.label !== undefined) return client;
-    const { pill } = client;
+  const spareLabels = new Map<ClientId, Box>();
+  for (const { clientId, pill, label } of layout.clients) {
+    if (label !== undefined) continue;
     const centre = centreOf(pill);
     const spots = LABEL_SIZES.flatMap((size) =>
       OFFSETS.map((offset) => {
@@ -31,8 +33,8 @@ export function withSpareClientLabels(layout: StageLayout): StageLayout {
     );
     const spareLabel = findBestFreeBox(spots, taken) ?? findBestFreeBox(spots, { ...taken, walls: [] });
     taken = withBoxes(taken, [spareLabel]);
-    return { ...client, spareLabel };
-  });
+    if (spareLabel !== undefined) spareLabels.set(clientId, spareLabel);
+  }
   // Unless an item is followed, these captions appear only on demand.
-  return { ...layout, clients, taken: layout.sizes.copy ? taken : layout.taken };
+  return { ...layout, spareLabels, taken: layout.sizes.copy ? taken : layout.taken };
 }

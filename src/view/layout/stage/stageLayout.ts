@@ -60,8 +60,6 @@ export interface ClientLayout {
   readonly pill: Box;
   /** Box for the text about the client's last request. Undefined if that text only appears on demand. */
   readonly label: Box | undefined;
-  /** Free space for a short caption, if there is no `label`. */
-  readonly spareLabel?: Box | undefined;
   /** The edge of the client's box at which the label starts, so that it extends towards the replica. */
   readonly align: "start" | "end";
   /** Width of the margin that also reacts to touch. */
@@ -75,6 +73,8 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   /** Replicas that a lesson mentions before they join. */
   readonly outlines?: readonly ReplicaLayout[];
   readonly clients: readonly ClientLayout[];
+  /** Free space for a short caption, for clients without a `label`. */
+  readonly spareLabels?: ReadonlyMap<ClientId, Box>;
   /** True if the clients are in side columns, where their links are only drawn on demand. */
   readonly isCrowd: boolean;
   readonly links: readonly LinkLayout[];

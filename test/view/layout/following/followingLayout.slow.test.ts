@@ -24,7 +24,7 @@ it.each([
     const forms = listFollowingVariants("plain", hasLeader);
     const layout = computeFullLayout(size, { ...buildLayoutInput(count, 3, "plain"), forms });
     expect(findLayoutOverlaps(layout)).toEqual([]);
-    expect(layout.clients.filter(({ label, spareLabel }) => label ?? spareLabel)).toHaveLength(3);
+    expect(layout.clients.filter(({ label, clientId }) => label ?? layout.spareLabels?.get(clientId))).toHaveLength(3);
     for (const progress of [0, 0.5, 1]) {
       const placed: Box[] = [];
       for (const receiver of layout.replicas.slice(1)) {

@@ -2,8 +2,8 @@
 
 import { type Micros, micros } from "../../../../base/units.ts";
 import type { ClientFrame, OperationFrame } from "../../../../model/protocol/frame.ts";
-import type { ClientLayout } from "../../../layout/stage/stageLayout.ts";
-import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE, type StageSizes } from "../../../layout/stage/stageSizes.ts";
+import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../store/format.ts";
@@ -70,7 +70,7 @@ export function summariseClient(
 }
 
 /** Describes a response that does not reflect the client's own acknowledged write. */
-function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined {
+export function describeMissedWrite({ last, missed }: ClientFrame): Outcome | undefined {
   const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
   if (missed === undefined || !isAnswer) return undefined;
   const found = missed.deleted ? "missed its delete" : "missed its write";
@@ -135,7 +135,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
   let isBrief = false;
   let wordedAt = Number.NEGATIVE_INFINITY;
 
-  const place = ({ pill, label, spareLabel, align, touch }: ClientLayout, sizes: StageSizes) => {
+  const place = ({ pill, label, align, touch }: ClientLayout, { sizes, spareLabels }: StageLayout) => {
     isPlaced = true;
     // The position is a transform, so that a client moves smoothly to its new side when a partition separates it from
     // its home.
@@ -147,7 +147,7 @@ export function createClientFigure(parent: Element, clientId: ClientFrame["clien
     const isSmall = pill.height < MIN_HEIGHTS.name || (hasFullName && pill.width < CLIENT_NAME_WIDTHS.normal);
     isBrief = label === undefined && sizes.copy === undefined;
     wordedAt = Number.NEGATIVE_INFINITY;
-    const box = label ?? spareLabel;
+    const box = label ?? spareLabels?.get(clientId);
     writeAttributes(element, {
       "data-words": isBrief || box === undefined ? "asked" : sizes.copy ? "followed" : "always",
       "data-above": box && box.y < pill.y ? "" : undefined,

@@ -283,7 +283,7 @@ export class ClusterFigure {
     writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
     writeAttribute(this.#surface, "data-dense", layout.replicas.length > SMALL_CLUSTER_SIZE ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
-    this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
+    this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout));
     this.#followed?.remove();
     this.#followed = interest.following?.createLayer(this.#svg, this.#nodes, layout);
     writeAttribute(this.#canvas, "data-dimmed", this.#followed && "");
@@ -359,7 +359,7 @@ export class ClusterFigure {
       this.#clients.of(clientId)?.draw({
         client,
         story:
-          following?.summariseClient(frame, clientId) ??
+          following?.summariseClient(frame, client) ??
           summariseClient(client, redirectorOf(frame.flights, clientId), frame.config.workload.clientTimeout),
         isSelected: clientId === selected,
         isFocusStop: clientId === focusStops.client,

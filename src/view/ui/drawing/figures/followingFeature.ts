@@ -1,6 +1,6 @@
 /** What the stage needs in order to show a followed item. `../following` implements it, and is loaded lazily. */
-import type { ClientId, ReplicaId } from "../../../../base/ids.ts";
-import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ClientFrame, Frame } from "../../../../model/protocol/frame.ts";
 import type { Box } from "../../../layout/geometry.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { DisplayVariant, StageScope } from "../../../layout/stage/stageSizes.ts";
@@ -23,5 +23,5 @@ export interface FollowingFeature {
   readonly listVariants: (scope: StageScope, hasLeader: boolean) => readonly DisplayVariant[];
   readonly createLayer: (svg: Element, nodes: Element, layout: StageLayout) => FollowingLayer;
   readonly describeReplica: (frame: Frame, replicaId: ReplicaId) => string | undefined;
-  readonly summariseClient: (frame: Frame, clientId: ClientId) => ClientSummary;
+  readonly summariseClient: (frame: Frame, client: ClientFrame) => ClientSummary;
 }

@@ -59,7 +59,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
             missing: strip.cells.filter(({ term }, slot) => term === 0 && strip.terms[slot]).length,
             gone,
             hasGoneLine,
-            namesFollower,
+            namesFollower: namesFollower && !sizes.hidesLog,
           })
         : detailedCardText(story, { ...facts, isFull, hasNote });
       card.say(text, isPlain ? hasGoneLine : isFull || (detail === "short" && isOpen));

@@ -69,7 +69,7 @@ it.each([
   [false, "stale"],
 ])("keeps the user's read beside its client (own write: %s)", async (isOwn, warning) => {
   const read: ItemRead = {
-    ...anOperation(),
+    ...anOperation(r3),
     kind: "read",
     clientId: c1,
     replicaId: r3,
@@ -86,15 +86,17 @@ it.each([
   );
 });
 
-it("marks a client that missed its write while nothing is followed", async () => {
-  const missed = { id: "p-001", deleted: false, age: millis(40) };
+it("marks a client whose search missed its write, whether or not the item is followed", async () => {
+  const missed = { id: "p-001", deleted: false, age: millis(40), by: r3, behind: true, outstamped: false };
   const clients = healthyTrio.clients.map((client) => ({
     ...client,
     missed,
-    last: anOperation({ what: "get", outcome: "answered" }),
+    last: anOperation(r3, { what: "search", outcome: "answered" }),
   }));
-  await renderStage({ frame: { ...healthyTrio, clients } });
+  const { services } = await renderStage({ frame: { ...healthyTrio, clients } });
   const client = screen.getByRole("button", { name: /^client c1.*missed its write from 40/ });
   expect(client).toHaveAttribute("data-sign", "warning");
   expect(client).toHaveTextContent("missed its write");
+  act(() => services.frames.publish(withFollowed({}, { ...healthyTrio, clients })));
+  await waitFor(() => expect(client).toHaveTextContent("its search missed its write"));
 });

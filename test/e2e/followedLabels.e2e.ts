@@ -1,0 +1,176 @@
+// The labels of a followed item cover nothing and move nothing, at each step of a write.
+import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { seconds } from "../../src/base/units.ts";
+import { linkFragment } from "../../src/data/link/link.ts";
+import { SLOW_RATE } from "../../src/view/layout/timeline/playbackSpeeds.ts";
+import { compileInputs } from "../support/compileInputs.ts";
+import { chooseFromMainMenu, createPausedLink, disableFullscreen, dismiss } from "./appDriver.ts";
+import { expect, test } from "./fixtures.ts";
+
+const DESK = { width: 1280, height: 720 };
+const PHONE = { width: 390, height: 844 };
+const PARTITION = { at: "1990ms", do: "partition", groups: [["r1", "r2"]] };
+const LEADERLESS = { mode: "leaderless", writeQuorum: 2 };
+const STEP_COUNT = 6;
+
+interface Setup {
+  readonly name: string;
+  readonly counts: readonly number[];
+  readonly cluster?: object;
+  readonly faults?: readonly object[];
+  readonly shards?: object;
+  readonly query?: string;
+}
+
+const RAFT: Setup = { name: "Raft", counts: [3, 5, 9], cluster: { leader: "r1" } };
+const SETUPS: readonly Setup[] = [
+  RAFT,
+  { name: "leaderless", counts: [3, 5, 9], cluster: LEADERLESS },
+  { name: "controller", counts: [3, 5, 9], cluster: { controller: {} } },
+  { name: "partitioned", counts: [5, 9], cluster: LEADERLESS, faults: [PARTITION] },
+  {
+    name: "stopped",
+    counts: [3, 5],
+    cluster: { mode: "async", leader: "r1" },
+    faults: [{ at: "1s", do: "crash", replica: "r3" }],
+  },
+  { name: "sharded", counts: [3], shards: { count: 2, machines: 3 } },
+  { ...RAFT, name: "marked", counts: [3, 5], query: "?show=all" },
+];
+
+async function openWrite(
+  page: Page,
+  { cluster, faults = [], shards, query = "" }: Setup,
+  replicas: number,
+): Promise<void> {
+  const link = linkFragment({
+    inputs: compileInputs({ cluster: { ...cluster, replicas }, shards, workload: { clients: 3 }, actions: faults }),
+    place: { at: seconds(2), events: undefined, hash: undefined },
+    speed: SLOW_RATE,
+    playing: false,
+    lesson: undefined,
+    panel: "write",
+    picture: undefined,
+    branch: undefined,
+    branches: [],
+    selected: { followed: "p-001", shard: shards && 0 },
+  });
+  await disableFullscreen(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./${query}#${link}`);
+  await expect(page.locator(".copy-label")).toHaveCount(replicas);
+  await dismiss(page, "Opened a shared run");
+  await page.getByRole("button", { name: "Write price" }).click();
+  await expect(page.locator(".message-label")).toHaveCount(1);
+}
+
+/** Unlike `findLayoutProblems`, this treats a replica as a disc, because a label may enter the corners of its box. */
+function findOverlaps(stage: Element): readonly string[] {
+  const TOLERANCE_PX = 1.5;
+  const LABELS = ".copy-value, .copy-note, .message-label, .stage-client-words > span";
+  const OTHERS =
+    ".stage-body, .stage-client, .stage-controller, .stage-tag, .stage-log > svg, .stage-words > :first-child";
+  const listShown = (selector: string): readonly Element[] =>
+    [...stage.querySelectorAll(selector)].filter((one) => one.getBoundingClientRect().width > 0);
+  const overlaps = (a: DOMRect, other: Element): boolean => {
+    const b = other.getBoundingClientRect();
+    const radius = other.matches(".stage-body") ? b.width / 2 : 0;
+    const [x, y] = [Math.max(a.left - b.right, b.left - a.right), Math.max(a.top - b.bottom, b.top - a.bottom)];
+    const gap = radius > 0 ? Math.hypot(Math.max(0, x + radius), Math.max(0, y + radius)) - radius : Math.max(x, y);
+    return gap < -TOLERANCE_PX;
+  };
+  const edge = stage.getBoundingClientRect();
+  return listShown(LABELS).flatMap((label) => {
+    const box = label.getBoundingClientRect();
+    const outside = Math.max(
+      edge.left - box.left,
+      box.right - edge.right,
+      edge.top - box.top,
+      box.bottom - edge.bottom,
+    );
+    if (outside > TOLERANCE_PX) return [`"${label.textContent}" leaves the stage`];
+    const covered = listShown(`${LABELS}, ${OTHERS}`).filter((other) => other !== label && overlaps(box, other));
+    return covered.map(
+      (other) => `"${label.textContent}" covers ${other.getAttribute("class")} "${other.textContent}"`,
+    );
+  });
+}
+
+function readPlaces(page: Page): Promise<readonly string[]> {
+  return page
+    .locator(".copy-label")
+    .evaluateAll((labels) =>
+      labels.map((label) => `${label.getBoundingClientRect().x} ${label.getBoundingClientRect().y}`),
+    );
+}
+
+async function stepForward(page: Page): Promise<void> {
+  const before = await page.getByRole("main").innerText();
+  await page.getByRole("button", { name: "Next step" }).click();
+  await expect.poll(() => page.getByRole("main").innerText()).not.toBe(before);
+}
+
+for (const setup of SETUPS)
+  for (const count of setup.counts)
+    for (const size of count > 5 || setup.query ? [DESK] : [DESK, PHONE]) {
+      const tag = setup === RAFT || setup.name === "partitioned" ? [] : "@long";
+      test(`a write's labels fit: ${setup.name}, ${count} replicas, ${size.width} px`, { tag }, async ({ page }) => {
+        await page.setViewportSize(size);
+        await openWrite(page, setup, count);
+        const places = await readPlaces(page);
+        for (let step = 0; step < STEP_COUNT; step += 1) {
+          if (step > 0) await stepForward(page);
+          expect.soft(await page.locator(".stage").evaluate(findOverlaps)).toEqual([]);
+          expect.soft(await page.locator(".message-label[hidden]").allTextContents()).toEqual([]);
+          expect.soft(await page.locator(".stage-client-words:visible").count()).toBeGreaterThan(0);
+        }
+        expect(await readPlaces(page)).toEqual(places);
+      });
+    }
+
+test("a labelled message opens its menu where it is drawn", async ({ page }) => {
+  await openWrite(page, RAFT, 3);
+  await page.locator(".message-label").click();
+  await expect(page.getByRole("menu")).toContainText("c1 → r1");
+});
+
+for (const count of RAFT.counts)
+  test(`a write's labels fit when presenting ${count} replicas`, { tag: "@long" }, async ({ page }) => {
+    await page.setViewportSize(DESK);
+    await openWrite(page, RAFT, count);
+    await stepForward(page);
+    await page.locator(".foot-actions").getByText("Search", { exact: true }).click();
+    await chooseFromMainMenu(page, /^Present/);
+    await expect(page.locator(".present")).toBeVisible();
+    await expect(page.locator(".message-label:visible")).toHaveCount(count - 1);
+    await expect.poll(() => page.locator(".stage").evaluate(findOverlaps)).toEqual([]);
+  });
+
+test("an exported image has the labels", async ({ page }) => {
+  await openWrite(page, RAFT, 3);
+  await stepForward(page);
+  await chooseFromMainMenu(page, /^Share/);
+  const downloading = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Image (SVG)" }).click();
+  const svg = readFileSync(await (await downloading).path(), "utf8");
+  for (const text of ["€129.90", "in its log", "waits for"]) expect(svg).toContain(text);
+});
+
+test("a single square stays beside a replica whose card is on its left", async ({ page }) => {
+  const actions = [PARTITION, { at: "2s", do: "write", id: "p-001", draft: 1 }];
+  const inputs = compileInputs({ cluster: { ...LEADERLESS, replicas: 5 }, workload: { clients: 3 }, actions });
+  await page.setViewportSize(DESK);
+  await page.goto(`./#${createPausedLink(inputs, seconds(5))}`);
+  const cards = page.locator(".stage-card[data-align=end]");
+  await expect(cards.locator(".stage-badge").first()).toBeVisible();
+  const gaps = await cards
+    .locator(".stage-log > svg, .stage-badge")
+    .evaluateAll((parts) =>
+      parts.map(
+        (part) =>
+          (part.closest(".stage-card")?.getBoundingClientRect().right ?? Infinity) - part.getBoundingClientRect().right,
+      ),
+    );
+  expect(Math.max(...gaps)).toBeLessThan(10);
+});
