@@ -76,11 +76,11 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
     if (newest !== undefined && list.current !== null) list.current.scrollTop = 0;
   }, [newest]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
     <section
       ref={list}
       className="write-operations column upwards line-above"
       aria-label="Writes and reads"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
       tabIndex={0}
     >
       {item === undefined || item.operations.length === 0 ? (
