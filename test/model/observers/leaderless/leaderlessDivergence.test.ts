@@ -1,7 +1,7 @@
 // A leaderless replica's lag is the age of the oldest write that it has missed.
 import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
-import { millis, seconds, toSeconds, ZERO } from "../../../../src/base/units.ts";
+import { micros, millis, seconds, toSeconds } from "../../../../src/base/units.ts";
 import type { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { createQuietShop, writePrice } from "../../../support/priceConflict.ts";
@@ -9,7 +9,7 @@ import { createQuietShop, writePrice } from "../../../support/priceConflict.ts";
 const R5 = replicaId(5);
 
 function measureLagSeconds({ state }: InlineRun): number {
-  return toSeconds(monitorOf(state).lanesAt(state, state.now).lag.at(-1) ?? ZERO);
+  return toSeconds(micros(monitorOf(state).lanesAt(state, state.now).lag.at(-1) ?? -1));
 }
 
 function writeTenPerSecond(run: InlineRun, count: number): void {

@@ -172,7 +172,7 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
       </h3>
       {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Results outcome={outcome} compared={compared} />}
       <div className="rule-end">
-        {!isRelated || asked === undefined ? null : (
+        {!isRelated || prices || asked === undefined ? null : (
           <p className="small quiet">
             Your search “{asked}”: {place === undefined ? "not found" : `rank ${place}`}
           </p>

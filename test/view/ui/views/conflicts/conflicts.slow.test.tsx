@@ -114,7 +114,7 @@ describe("the conflict rules view", () => {
       conflict: [3, 2].map((number) => ({ number, payload: undefined, repeatsPrice: false })),
     };
     await user.keyboard("q");
-    await emit({ followed, losses: healthyTrio.losses, verdicts: healthyTrio.verdicts });
+    await emit({ followed, verdicts: healthyTrio.verdicts });
     await waitFor(() => expect(session.conflictsAsked.at(-1)?.id).toBe("p-007"));
     expect(getVerdict()).toHaveTextContent("conflicting writes");
     await emit({ followed: { ...followed, conflict: [] } });
