@@ -3,7 +3,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
-import { openPaused, skipAhead } from "./appDriver.ts";
+import { openPaused, replica, resize, skipAhead } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -306,10 +306,24 @@ test("the revision sheet fits on one page", { tag: "@long" }, async ({ page }) =
 });
 
 test("a click on a lesson's title starts it on a phone", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
   await openPaused(page, "./");
+  await resize(page, 390, 844);
   await page.keyboard.press("l");
   // The Start button's target lies over the title, which Playwright would take for an obstacle.
   await page.getByRole("heading", { name: "Write quorums", exact: true }).click({ force: true });
   await expect(page.getByRole("region", { name: "Lesson", exact: true })).toBeVisible();
+});
+
+test("the lesson on read repair shows the repaired price only after its question", async ({ page }) => {
+  await page.goto("./?lesson=read-repair");
+  while ((await skipToNextStop(page)) === "say") {
+    const before = await words(page).innerText();
+    await lessonPanel(page).getByRole("button", NEXT).click();
+    await expect(words(page)).not.toHaveText(before);
+  }
+  await expect(replica(page, "r3")).toHaveAccessibleName(/has €289, stale/);
+  await lessonPanel(page).getByRole("button", { name: "Just watch" }).click();
+  await skipToNextStop(page);
+  await expect(replica(page, "r3")).toHaveAccessibleName(/has €245.90/);
+  await expect(lessonPanel(page)).toContainText("3 stale prices on r3");
 });

@@ -1,7 +1,9 @@
 /** Shows a scene's key metric, large enough to read from the back of a lecture hall. */
+
 import { micros, toMillis, toSeconds } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { SceneMetric } from "../../../../model/protocol/lessons/lessonScenes.ts";
+import { selectFollowedId } from "../../../store/following/followedItem.ts";
 import { formatCount } from "../../../store/format.ts";
 import { getCurrentScene, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { selectSketchLane } from "../../../store/lessons/sketchLane.ts";
@@ -39,12 +41,14 @@ function formatMetricValue(state: ViewState, frame: Frame | undefined, { of, rep
 }
 
 /**
- * Returns the scene's metric, or undefined while an answer is shown or the view state has not caught up with the scene.
+ * Returns the scene's metric, or undefined while the stage shows an answer or has not caught up with the scene.
  */
 export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
   const progress = selectLessonProgress(state);
   // A curve question already plots this metric.
-  if (progress === undefined || progress.step === "answered" || selectSketchLane(state) !== undefined) return undefined;
+  if (progress === undefined || selectSketchLane(state) !== undefined) return undefined;
+  // A followed item's labels replace the other items' squares, which would otherwise show the answer.
+  if (progress.step === "answered" && selectFollowedId(state) === undefined) return undefined;
   const isKnown = progress.step === "coming" || state.travelled.end >= (progress.plan[progress.at]?.at ?? 0);
   return isKnown ? getCurrentScene(progress)?.figure : undefined;
 }
