@@ -46,6 +46,19 @@ async function openFirstScreen(page: Page): Promise<void> {
   await expect(headline(page)).toContainText("Three replicas hold the same vectors");
 }
 
+async function showFirstWrite(page: Page): Promise<void> {
+  await openFirstScreen(page);
+  await page.getByRole("button", { name: "Write", exact: true }).click();
+  for (const [name, caption] of [
+    ["Write price", "c1 sends €149"],
+    ["Next step", "r1 logs €149"],
+    ["Next step", "has stored €149"],
+  ] as const) {
+    await page.getByRole("button", { name }).click();
+    await expect(headline(page)).toContainText(caption);
+  }
+}
+
 async function killLeader(page: Page): Promise<void> {
   await page.keyboard.press("k");
   await expect(replica(page, "r1", "down")).toBeVisible();
@@ -178,7 +191,7 @@ const WEAVIATE_WITHOUT_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", l
 const LARGE_VIEWPORT = { width: 1440, height: 900 };
 
 export const DOC_IMAGES: readonly DocImage[] = [
-  { file: "tutorial-1-cluster.png", show: openFirstScreen },
+  { file: "tutorial-1-write.png", show: showFirstWrite },
   { file: "tutorial-2-failover.png", show: showFailover },
   { file: "tutorial-3-restart.png", show: showRestart },
   { file: "tutorial-4-asynchronous.png", show: showAsynchronous },
