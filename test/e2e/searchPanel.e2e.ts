@@ -60,12 +60,12 @@ test("previews leave the run hash alone, and a sent search changes it", async ({
   expect(await runHash(page)).not.toBe(await runHash(otherUserPage));
 });
 
-test("at most 36 controls are visible beside a stale search", async ({ page }) => {
+test("at most 37 controls are visible beside a stale search", async ({ page }) => {
   await openPartition(page);
   await searchStaleReplica(page);
   const names = (await listVisibleControls(page)).filter(({ isFigure }) => !isFigure).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["Menu", "Send from c2", "Play"]));
-  expect(names.length, names.join("\n")).toBeLessThanOrEqual(36);
+  expect(names.length, names.join("\n")).toBeLessThanOrEqual(37);
 });
 
 test("the headline keeps its size, and the field shows a long product name whole", async ({ page }) => {

@@ -179,7 +179,12 @@ function createActions(set: SetState): ViewActions {
         watched: watched?.sent === undefined ? watched : { ...watched, sent: undefined },
       })),
     openWritePanel: () =>
-      set((state) => ({ ...withShard(state, state.shard ?? getShownShard(state)), panel: "write", sheetOpen: true })),
+      set((state) => ({
+        ...withShard(state, state.shard ?? state.followed?.shard ?? getShownShard(state)),
+        chosenItem: state.chosenItem,
+        panel: "write",
+        sheetOpen: true,
+      })),
     focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),
     tuneLink: (from, to) =>
       set({ selection: { kind: "link", from, to }, panel: "settings", sheetOpen: true, wantsLink: true }),
