@@ -14,7 +14,7 @@ const QUORUM = { cluster: { replicas: 3, mode: "quorum", leader: "r1" } };
 /** Traces the run again without any checkpoint, in the smallest slices. */
 async function traceAfresh({ session, store, item }: ItemWalk) {
   const { inputs, at, events } = await session.ask("progress");
-  const dataset = datasetByName(inputs.config.workload.dataset, inputs.config.workload.embedding);
+  const dataset = datasetByName(inputs.config.workload.dataset);
   const moment = { at, events, hash: store.getState().runHash };
   expect(replay(inputs, dataset, moment).hash()).toBe(moment.hash);
   const follower = new ItemFollower(PRODUCT, inputs, dataset, systemClock);
@@ -80,7 +80,7 @@ describe("a followed item", () => {
     const walk = await startWalk({ ...QUORUM, actions: [{ at: "1s", do: "backup" }] });
     await walk.write(1, 10);
     await walk.wait(500);
-    await walk.give({ kind: "restoreBackup" });
+    await walk.give({ kind: "restoreBackup", replayLog: false });
     expect(walk.item.operations).toMatchObject([{ fate: "discarded", holders: [] }]);
     expect(walk.item.copies.map(({ isStale }) => isStale)).toEqual([false, false, false]);
   });

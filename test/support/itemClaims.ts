@@ -40,7 +40,7 @@ const RULES =
   /^(You |Only the leader|A read (sees|found)|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|copy counts|coordinator compares|crash does|later write|disk lost)|The newest version|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It cannot act|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
-  const dataset = datasetByName(first.config.workload.dataset, first.config.workload.embedding);
+  const dataset = datasetByName(first.config.workload.dataset);
   const run = createRun(first, dataset);
   const { state, replicas } = getShard(run, shard);
   let last: {

@@ -1,5 +1,6 @@
 /** Says where the followed item stands between steps: what a write waits for, or how it ended. */
 import type { Address, ReplicaId } from "../../../base/ids.ts";
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { FollowedOperation, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
 import { shownName } from "../../names/shownNames.ts";
@@ -43,7 +44,7 @@ function describeUnreachable(
 }
 
 function describeMissingLeader({ health }: CaptionContext): string | false {
-  return health.config.mode !== "leaderless" && health.leaders.length === 0 && "There is no leader.";
+  return hasLeader(health.config) && health.leaders.length === 0 && "There is no leader.";
 }
 
 function listLacking({ item }: CaptionContext, holders: readonly ReplicaId[]): readonly ReplicaId[] {
@@ -102,7 +103,7 @@ function describeDelay(context: CaptionContext, { holders, version }: ItemWrite)
     ...describeUnreachable(context, sources.length > 0 ? behind : holders, ids),
     describeMissingLeader(context),
     behind.length > 0 && missing,
-    health.config.mode === "leaderless" && holders.length > 0 && !isMoving && describeRepair(context, behind),
+    !hasLeader(health.config) && holders.length > 0 && !isMoving && describeRepair(context, behind),
   ];
 }
 
@@ -145,7 +146,7 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
     case "lost":
       return createCaption(
         `${value} was acknowledged, but is lost.`,
-        context.health.config.mode === "leaderless"
+        !hasLeader(context.health.config)
           ? "A disk lost it, or an older write had a later timestamp."
           : "The cluster went on with a log that lacks it.",
         `${client} is never told.`,

@@ -52,7 +52,7 @@ describe("the captions of a followed write", () => {
         "€10 was acknowledged, but is lost. The cluster went on with a log that lacks it. c1 is never told.",
       ]
     `);
-    expect(walk.store.getState().counters.acknowledgedWritesLost).toBe(1);
+    expect(walk.store.getState().counters?.acknowledgedWritesLost).toBe(1);
   });
 
   it("say what a stuck write waits for, and skip its retransmissions", async () => {
@@ -136,7 +136,7 @@ describe("the captions of a followed write", () => {
       ]
     `);
     expect(walk.item.operations).toMatchObject([{ fate: "replaced", wasConcurrent: true }, { fate: "everywhere" }]);
-    expect(walk.store.getState().counters.acknowledgedWritesLost).toBe(0);
+    expect(walk.store.getState().counters?.acknowledgedWritesLost).toBe(0);
   });
 
   it("keep siblings apart, even at the same price", async () => {

@@ -32,10 +32,10 @@ describe("the first screen", () => {
     expect(document.documentElement).not.toHaveAttribute("data-pressed");
   });
 
-  it("has twenty buttons outside the stage", async () => {
+  it("has 21 buttons outside the stage", async () => {
     await renderApp({ frame: { ...healthyTrio, playing: true }, shows: "plain" });
     const controls = screen.getAllByRole("button").filter((control) => control.closest(".stage") === null);
-    expect(controls).toHaveLength(20);
+    expect(controls).toHaveLength(21);
   });
 
   it("names an unusual W beside the cluster's size, but only while W applies", async () => {
