@@ -167,6 +167,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
     "views",
     "shell/notices",
     "shell/dialogs",
+    "shell/panels",
   ],
 };
 

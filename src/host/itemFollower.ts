@@ -4,7 +4,7 @@
  */
 import { present } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
-import { after, earlier, type Micros, micros } from "../base/units.ts";
+import { after, earlier, type Micros, micros, NEVER } from "../base/units.ts";
 import { everyFewEvents, getShard, type Run } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
@@ -25,6 +25,9 @@ export interface ShownMoment {
   readonly shard: number;
 }
 
+/** Labels that vanish after a seek disturb more than a late frame does, so the budget is then this many times larger. */
+const SHOWN_BUDGET_FACTOR = 8;
+
 function toDestination(shard: number, { at, event, isFault }: StepPosition): SeekDestination {
   return isFault ? at : { shard, event };
 }
@@ -38,6 +41,8 @@ export class ItemFollower {
   /** Counts across frames, because during playback a frame has only a few events. */
   readonly #isLookDue = everyFewEvents(() => true);
   #replay: Replay | undefined;
+  /** True if the last frame had the item. */
+  #isShown = false;
   /** Where the last search found no next step. */
   #end: ShownMoment | undefined;
 
@@ -64,24 +69,24 @@ export class ItemFollower {
 
   /** Returns undefined if the copy needs more than `budgetMs` of real time to get there. The next call continues. */
   describe({ inputs, moment, shard }: ShownMoment, budgetMs: number): FollowedItem | undefined {
-    this.#adopt(inputs);
-    const last = this.#replay;
-    const replay = last && deepEqual(last.to, moment) ? last : this.#timeline.replayTo(moment, last?.run);
+    const replay = this.#planReplay(inputs, moment);
     this.#replay = replay;
-    const end = this.#clock.now() + budgetMs;
+    const end = this.#clock.now() + budgetMs * (this.#isShown ? SHOWN_BUDGET_FACTOR : 1);
     const shouldStop = (): boolean => {
       if (!this.#isLookDue()) return false;
       this.#timeline.look(replay.run, moment);
       return this.#clock.now() >= end;
     };
-    if (!replay.hasFound && !replay.advance(shouldStop)) return undefined;
+    this.#isShown = replay.hasFound || replay.advance(shouldStop);
+    if (!this.#isShown) return undefined;
     const item = this.#build(replay.run, shard);
-    return this.#end?.inputs === inputs && deepEqual(this.#end.moment, moment) ? { ...item, isAtEnd: true } : item;
+    return this.#isEnd(inputs, moment) ? { ...item, isAtEnd: true } : item;
   }
 
   /** The step after or before the shown moment, unless it is at `limit` or later. */
   async findStep(shown: ShownMoment, direction: StepDirection, limit: Micros): Promise<SeekDestination | undefined> {
     const { inputs, moment } = shown;
+    if (direction === "next" && this.#isEnd(inputs, moment)) return undefined;
     this.#adopt(inputs);
     const replay = this.#timeline.replayTo(moment);
     await advanceInSlices(this.#clock, (shouldStop) => replay.advance(shouldStop));
@@ -91,7 +96,7 @@ export class ItemFollower {
       const { shard, stepCount, isAtStep } = this.#build(run, shown.shard);
       const { steps } = present(this.#readTraces(run)[shard], "a trace");
       const previous = steps.get(isAtStep ? stepCount - 1 : stepCount);
-      return previous === undefined ? steps.get(stepCount)?.at : toDestination(shard, previous);
+      return previous && toDestination(shard, previous);
     }
     const counts = this.#readTraces(run).map(({ stepCount }) => stepCount);
     const findNext = (): SeekDestination | undefined =>
@@ -109,10 +114,30 @@ export class ItemFollower {
     return findNext();
   }
 
+  #isEnd(inputs: RunInputs, moment: RunMoment): boolean {
+    return this.#end?.inputs === inputs && deepEqual(this.#end.moment, moment);
+  }
+
+  #planReplay(inputs: RunInputs, moment: RunMoment): Replay {
+    this.#adopt(inputs);
+    const last = this.#replay;
+    if (last?.hasFound && deepEqual(last.to, moment)) return last;
+    // A request leaves in the instant of its command, within which a timeline would not continue a run.
+    return last?.run.at === moment.at && last.run.totalEvents < (moment.events ?? 0)
+      ? new Replay(inputs, this.#dataset, moment, last.run)
+      : this.#timeline.replayTo(moment, last?.run);
+  }
+
+  /** Keeps the copy if the commands have changed only in its future. */
   #adopt(inputs: RunInputs): void {
-    if (inputs === this.#timeline.inputs) return;
+    const before = this.#timeline.inputs;
+    if (inputs === before) return;
     this.#timeline.follow(inputs);
-    this.#replay = undefined;
+    const run = this.#replay?.run;
+    if (run === undefined) return;
+    const taken = run.commands.length;
+    const hasSamePast = deepEqual(inputs.commands.slice(0, taken), before.commands.slice(0, taken));
+    if (!hasSamePast || (inputs.commands[taken]?.at ?? NEVER) < run.nextCommandAt) this.#replay = undefined;
   }
 
   #readTraces(run: Run): readonly ItemTrace[] {

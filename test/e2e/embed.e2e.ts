@@ -98,3 +98,13 @@ test("the embedded app passes the accessibility audit", { tag: "@long" }, async 
   await expect(page.getByRole("group", { name: /Who becomes the next leader/ })).toBeVisible();
   await expectAccessible(page, "a question in the frame");
 });
+
+test("an embedded history can write its product", async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 450 });
+  await page.goto("./?embed=1&view=history");
+  await page.getByRole("button", { name: "Write, read or choose a product" }).click();
+  await page.getByRole("button", { name: "Write price" }).click();
+  await expect(page.getByRole("region", { name: "Writes and reads" })).toContainText("c1 writes");
+  await page.getByRole("button", { name: "Close the panel" }).click();
+  await expect(page.getByRole("region", { name: "Write panel" })).toHaveCount(0);
+});

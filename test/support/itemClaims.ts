@@ -15,6 +15,7 @@ import type { FollowedItem } from "../../src/model/protocol/following/followedIt
 import { compareVersions, type ItemPayload, type Operation } from "../../src/model/protocol/item.ts";
 import type { Message } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
+import { termAt } from "../../src/model/replica/log.ts";
 import { shownName } from "../../src/view/names/shownNames.ts";
 
 const GONE = "gone";
@@ -37,7 +38,7 @@ const ANSWER = "(€.*\\d|nothing|\\d siblings)";
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|A read (sees|found)|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|copy counts|coordinator compares|crash does|later write|disk lost)|The newest version|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It cannot act|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|A read (sees|found)|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|copy counts|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);
@@ -227,7 +228,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "It waits for no other replica": () => everyone().every((one) => one === last.actor || lacks(one, it)),
     "The copies are only now leaving": () => last.sent.some(({ message }) => carries(it)(message)),
     "The followers have yet to learn of the commit": () => isVague(it) || everyone().some((one) => !shows(one, it)),
-    "@ needs (\\d) of (\\d) copies to acknowledge a write": (who, needed, total) =>
+    "@ (?:now )?needs (\\d) of (\\d) copies to acknowledge a write": (who, needed, total) =>
       Number(total) === state.members.length &&
       [countAwaitedReplicas(state), member(find(who)).status.awaited?.length].includes(Number(needed)),
     "No client waits for this reply": () => !acknowledges(),
@@ -260,6 +261,15 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "With @'s reply, enough replicas have answered": got,
     "(?:A|The) message from @ (?:reaches|changes nothing on) @": (from, to) => got(from) && last.actor === find(to),
     "@ receives @'s read": (_, from) => got(from),
+    "It still holds #": (value) => shows(actor(), value),
+    "It rejects entries from the leader of an older term": () =>
+      last.flight?.message.kind === "appendEntries" && last.flight.message.term < member(actor()).disk.currentTerm,
+    "Its log does not match up to these entries, .*": () =>
+      last.flight?.message.kind === "appendEntries" &&
+      termAt(member(actor()).disk, last.flight.message.prevLogIndex) !== last.flight.message.prevLogTerm,
+    "The deleted item is back|No disk has its tombstone .*": () =>
+      everyone().some((one) => !shows(one, "nothing")) &&
+      state.members.every(({ disk }) => (disk.peerDisk?.versions.get(id) ?? []).every(({ item }) => item)),
     "It already has #": (value) => holds(actor(), value),
     "@ is paused or busy, so any reply has to wait": (who) =>
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,

@@ -1,5 +1,4 @@
 // Fixtures for the Write panel: a followed item and operations on it.
-import { seconds } from "../../src/base/units.ts";
 import type {
   FollowedItem,
   ItemRead,
@@ -21,7 +20,7 @@ export function aPrice(euros: number): ItemVersion {
   return { number: 2, payload: { ...LARCH, priceCents: euros * 100 }, repeatsPrice: false };
 }
 
-const REQUEST = { requestId: 77, clientId: c1, askedAt: seconds(5), isBackground: false, replicaId: r2 };
+const REQUEST = { requestId: 77, clientId: c1, isBackground: false, replicaId: r2 };
 
 export function anItemWrite(parts: Partial<ItemWrite> = {}): ItemWrite {
   return {

@@ -6,8 +6,9 @@ import { getLessonPauseReason } from "../store/lessons/lessonProgress.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
 
-/** Quick presses each take their own step. */
+/** Quick presses each take their own step. Those still waiting are dropped once the user plays the run. */
 const steps = new SerialQueue();
+let interruptions = 0;
 
 /** Pauses the run at the item's next or previous step. Without one, the playhead stays. */
 export async function stepItem(services: AppServices, direction: StepDirection): Promise<void> {
@@ -17,5 +18,10 @@ export async function stepItem(services: AppServices, direction: StepDirection):
   const held = direction === "next" ? getLessonPauseReason(store.getState()) : undefined;
   if (held !== undefined) return store.getState().notify(held);
   store.setState({ lookBack: undefined });
-  await notifyOnError(services, () => steps.take(() => session.stepItem(id, direction)));
+  const known = interruptions;
+  const step = async (): Promise<void> => {
+    if (known === interruptions && (await session.stepItem(id, direction)) === "given up" && store.getState().playing)
+      interruptions += 1;
+  };
+  await notifyOnError(services, () => steps.take(step));
 }

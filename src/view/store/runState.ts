@@ -229,8 +229,8 @@ export interface RunState {
   /** The change to a second embedding model, as soon as some client uses it. */
   readonly embedding: EmbeddingFrame | undefined;
   /** An item that was written on both sides of the last partition. */
-  readonly followed: FollowedItem | undefined;
   readonly conflict: PartitionConflict | undefined;
+  readonly followed: FollowedItem | undefined;
   readonly receipts: readonly Receipt[];
   readonly searches: readonly UserSearch[];
   /**

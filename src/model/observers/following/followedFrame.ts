@@ -2,11 +2,12 @@
 import { type Micros, millis } from "../../../base/units.ts";
 import type { ClusterState } from "../../cluster/state.ts";
 import { causallyFollows } from "../../leaderless/conflictResolution.ts";
+import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { FollowedItem, ItemWrite, SentWrite, WriteFate } from "../../protocol/following/followedItem.ts";
 import { monitorOf } from "../monitor.ts";
 import { computeLosses } from "../writes/lostWrites.ts";
 import { hasWrite } from "../writes/writeReceipts.ts";
-import type { ItemTrace } from "./itemTrace.ts";
+import type { DiskCopy, ItemTrace } from "./itemTrace.ts";
 import { listMessagesInFlight } from "./messageTracking.ts";
 import { compareRecords, findNewest, getPrice, isOlderThan, toVersions, type VersionRecord } from "./versionRecords.ts";
 
@@ -63,8 +64,21 @@ function findReplacement(situation: Situation, record: VersionRecord): VersionRe
   const applied = disks.flatMap(({ shown, copy }) => (copy.isStopped ? [] : shown));
   return trace.records
     .filter((later) => compareRecords(later, record) > 0 && (!keepsSiblings || hasSeen(later, record)))
-    .filter((later) => (later.isAcknowledged || applied.includes(later)) && findLoss(later) === undefined)
+    .filter(
+      (later) =>
+        (later.isAcknowledged || (applied.includes(later) && !applied.includes(record))) &&
+        findLoss(later) === undefined,
+    )
     .sort(compareRecords)[0];
+}
+
+function isAcknowledgedDelete({ version, isAcknowledged }: VersionRecord): boolean {
+  return isAcknowledged && version.payload === undefined;
+}
+
+/** A tombstone expires, and leaves the item absent. */
+function shows({ shown }: DiskCopy, record: VersionRecord): boolean {
+  return shown.length === 0 ? isAcknowledgedDelete(record) : shown.includes(record);
 }
 
 function findFate(situation: Situation, { outcome }: SentWrite, record: VersionRecord, isReplaced: boolean): WriteFate {
@@ -72,11 +86,14 @@ function findFate(situation: Situation, { outcome }: SentWrite, record: VersionR
   if (outcome === "failed" || outcome === "skipped") return "refused";
   const loss = situation.findLoss(record);
   if (loss !== undefined) return loss;
-  if (isReplaced) return "replaced";
-  // A tombstone expires, and leaves the item absent.
-  const isDelete = record.version.payload === undefined && record.isAcknowledged;
   const disks = [...situation.trace.replicas.values()].map(({ disk }) => disk);
-  if (disks.every(({ shown }) => shown.includes(record) || (isDelete && shown.length === 0))) return "everywhere";
+  // The end of a stopped replica's log may never have been committed.
+  const hasTakenEffect = record.isAcknowledged || disks.some(({ copy }) => !copy.isStopped);
+  if (isReplaced && !disks.every(({ shown }) => shown.includes(record))) return "replaced";
+  if (hasTakenEffect && disks.every((disk) => shows(disk, record))) return "everywhere";
+  const hasExpired =
+    isAcknowledgedDelete(record) && !hasLeader(situation.state.config.cluster) && !isOnDisk(situation, record);
+  if (hasExpired && disks.some(({ copy, shown }) => !copy.isStopped && shown.length > 0)) return "resurrected";
   if (outcome === "acknowledged") return "spreading";
   return record.positions.length > 0 && !isOnDisk(situation, record) ? "rolledBack" : "unknown";
 }
@@ -86,7 +103,7 @@ function describeWrite(situation: Situation, write: SentWrite): readonly ItemWri
   const record = records.findLast(({ version }) => version === write.version);
   if (record === undefined) return [];
   const holders = [...replicas]
-    .filter(([, { disk }]) => disk.shown.includes(record) || disk.copy.logged.includes(record.version))
+    .filter(([, { disk }]) => shows(disk, record) || disk.copy.logged.includes(record.version))
     .map(([id]) => id);
   const replacement = findReplacement(situation, record);
   const fate = findFate(situation, write, record, replacement !== undefined);

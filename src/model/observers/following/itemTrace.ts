@@ -68,7 +68,8 @@ export interface ItemTrace {
   /** The clients that have yet to begin a read that the user asked for. */
   readonly orderedReads: ClientId[];
   readonly flights: Map<number, TracedMessage>;
-  lostFlights: readonly { readonly message: ItemMessage; readonly lostAt: Micros }[];
+  /** Only the latest of each key. */
+  lostFlights: readonly { readonly message: ItemMessage; readonly key: string; readonly lostAt: Micros }[];
   /** The requests between replicas whose replies concern the item, with the versions that they carried. */
   readonly questions: Map<string, readonly VersionRecord[]>;
   /** How far the messages with each key have come, so that a retransmission is no step. */

@@ -9,7 +9,7 @@ import type { ClientRecord, InFlightMessage, LostMessage, Member } from "../../c
 import type { Command } from "../../protocol/commands.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { FAULTS } from "../../protocol/faults/faultTable.ts";
-import type { ItemMessage, ItemStep } from "../../protocol/following/followedItem.ts";
+import type { ItemMessage, ItemStep, ReplicaStep } from "../../protocol/following/followedItem.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
 import type { StepRecord } from "../../protocol/replication/replicaWork.ts";
 import { addObserver } from "../combineObservers.ts";
@@ -33,6 +33,14 @@ interface OpenEvent {
 
 function toMessages(events: readonly MessageEvent[]): readonly ItemMessage[] {
   return events.map(({ message }) => message);
+}
+
+function findRejection(flight: InFlightMessage | undefined, effects: StepRecord["effects"]): ReplicaStep["rejection"] {
+  if (flight?.message.kind !== "appendEntries") return undefined;
+  for (const effect of effects)
+    if (effect.kind === "send" && effect.message.kind === "appendReply" && !effect.message.success)
+      return effect.message.term > flight.message.term ? "oldTerm" : "logMismatch";
+  return undefined;
 }
 
 export class ItemTracer {
@@ -142,15 +150,18 @@ export class ItemTracer {
       const news = [received ?? [], sent].flat().filter(({ isNews }) => isNews);
       const hasChanged = !deepEqual(before.copy, after.copy);
       if (news.length === 0 && !hasChanged && !(becameLeader && this.#isUnfinished())) return undefined;
-      if (this.#isBackground(toMessages(news), before, after)) return undefined;
       const isTruncated = changes.some(({ kind }) => kind === "truncate");
       const rolledBack = before.entries
         .filter(({ record }) => isTruncated && !after.entries.some((one) => one.record === record))
         .map(({ record }) => record.version);
-      return {
+      const step: ItemStep = {
         ...{ kind: "replica", replicaId, isLeader, becameLeader, isQueued, rolledBack },
+        rejection: findRejection(flight, effects),
         ...{ before: before.copy, after: after.copy, received: received?.message, sent: toMessages(sent) },
       };
+      if (!this.#isBackground(toMessages(news), before, after)) return step;
+      trackAfterRead(trace, { ...step, received: undefined });
+      return undefined;
     });
   }
 

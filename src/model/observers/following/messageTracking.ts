@@ -28,7 +28,8 @@ export function trackLoss(trace: ItemTrace, cluster: ClusterView, flight: LostMe
   trace.flights.delete(flight.id);
   if (trace.progress.get(traced.key) === "sent") trace.progress.set(traced.key, "blocked");
   const message = { ...traced.message, obstacle: findObstacle(cluster, flight) };
-  trace.lostFlights = [...trace.lostFlights, { message, lostAt: flight.lostAt }].slice(-MAX_LOST_MESSAGES);
+  const others = trace.lostFlights.filter(({ key }) => key !== traced.key);
+  trace.lostFlights = [...others, { message, key: traced.key, lostAt: flight.lostAt }].slice(-MAX_LOST_MESSAGES);
 }
 
 /** Returns undefined if the message does not concern the item. */

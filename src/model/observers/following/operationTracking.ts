@@ -2,7 +2,6 @@
 import { present } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
-import type { Micros } from "../../../base/units.ts";
 import type { ClientRequest } from "../../client/state.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientRecord } from "../../cluster/world.ts";
@@ -43,12 +42,11 @@ function beginOperation(
   cluster: ClusterView,
   clientId: ClientId,
   ask: ClientRequest,
-  askedAt: Micros,
 ): OperationTrace | undefined {
   const subject = ask.kind === "write" ? ask.operation : ask.question;
   if (subject.kind === "search" || subject.id !== trace.id) return undefined;
   const requestId = requestIdOf(clientId, present(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1);
-  const common = { requestId, clientId, askedAt, replicaId: undefined, outcome: "pending" } as const;
+  const common = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
   if (ask.kind === "write") {
     const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
     trace.latest = content ?? trace.latest;
@@ -69,7 +67,7 @@ function beginOperation(
 }
 
 function applyEvent(
-  { records }: ItemTrace,
+  { records, replicas }: ItemTrace,
   { operation, required }: OperationTrace,
   event: ClientEvent,
   answer: readonly VersionRecord[],
@@ -77,7 +75,13 @@ function applyEvent(
   if (operation.kind === "write") return { ...operation, outcome: WRITE_OUTCOMES[event.kind] ?? operation.outcome };
   if (event.kind === "unanswered" || event.kind === "skipped") return { ...operation, outcome: event.kind };
   if (event.kind !== "answered") return operation;
-  const newer = required.find((record) => isOlderThan(records, answer, record));
+  // A conflict rule may prefer a sibling with an earlier stamp, as it does to a concurrent delete.
+  const isOverruled = (record: VersionRecord): boolean =>
+    [...replicas.values()].some(
+      ({ disk: { siblings, shown } }) =>
+        siblings.includes(record) && !shown.includes(record) && shown.some((one) => answer.includes(one)),
+    );
+  const newer = required.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
   const missed = newer && { version: newer.version, isOwn: isWrittenBy(operation.clientId, newer) };
   return { ...operation, outcome: "answered", replicaId: event.by, versions: toVersions(answer), missed };
 }
@@ -87,10 +91,10 @@ export function trackOperations(
   trace: ItemTrace,
   cluster: ClusterView,
   clientId: ClientId,
-  { input, effects, at }: ClientRecord,
+  { input, effects }: ClientRecord,
   answer: readonly VersionRecord[],
 ): OperationTrace | undefined {
-  let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.ask, at) : undefined;
+  let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.ask) : undefined;
   const retried = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
   if (retried !== undefined) {
     retried.operation = { ...retried.operation, outcome: "pending" };
@@ -109,7 +113,7 @@ export function trackOperations(
   return changed;
 }
 
-/** Notes what a step means for the user's latest read. */
+/** Notes what a step means for the user's latest read, even if the step belongs to the other traffic. */
 export function trackAfterRead({ operations }: ItemTrace, step: ItemStep): void {
   const last = [...operations.values()].findLast(({ operation }) => !operation.isBackground);
   if (last?.operation.kind !== "read" || step.kind === "client") return;

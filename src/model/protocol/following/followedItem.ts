@@ -1,6 +1,6 @@
 /** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
-import { type Micros, seconds } from "../../../base/units.ts";
+import { seconds } from "../../../base/units.ts";
 import type { ClusterEvent } from "../events/events.ts";
 import type { Item, ItemPayload } from "../item.ts";
 import type { ClientAnswer } from "../network/messages.ts";
@@ -68,7 +68,6 @@ export interface ItemMessage {
 interface ClientOperation {
   readonly requestId: RequestId;
   readonly clientId: ClientId;
-  readonly askedAt: Micros;
   /** True for the workload's operations, and false for those of the user or a script. */
   readonly isBackground: boolean;
   /** The replica that the client asked last, or that answered it. */
@@ -107,11 +106,12 @@ export type WriteFate =
   | "unknown"
   | "rolledBack" // Never acknowledged, and removed from every disk.
   | "lost"
+  | "resurrected" // A delete whose tombstones expired before an older version was removed everywhere.
   | "discarded"; // By a restore.
 
 export interface ItemWrite extends SentWrite {
   readonly fate: WriteFate;
-  /** The replicas whose label shows the write. */
+  /** The replicas whose label shows the write. An absent item counts as an acknowledged delete. */
   readonly holders: readonly ReplicaId[];
   readonly replacedBy: ItemVersion | undefined;
   /** True if the author of `replacedBy` had not seen this write. Leaderless clusters only. */
@@ -142,6 +142,8 @@ export interface ReplicaStep extends MessageStep {
   readonly becameLeader: boolean;
   /** True if the message has to wait, because the replica is paused or busy. */
   readonly isQueued: boolean;
+  /** Why a follower refused the leader's entries. */
+  readonly rejection: "oldTerm" | "logMismatch" | undefined;
 }
 
 /** One event that concerns the item. A fault does so while a write is unfinished. */

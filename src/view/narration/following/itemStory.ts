@@ -1,4 +1,5 @@
 /** Chooses the headline while an item is followed, and the action that would move a stuck write on. */
+import type { Address } from "../../../base/ids.ts";
 import type { FollowedItem, ItemMessage } from "../../../model/protocol/following/followedItem.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
@@ -16,9 +17,9 @@ import { narrateConflict, narrateStatus } from "./statusCaptions.ts";
 
 /** The copies in flight whose sender has stopped since. */
 function listOrphanedCopies({ messages, copies }: FollowedItem): readonly ItemMessage[] {
+  const isStopped = (address: Address): boolean => copies.some((copy) => copy.replicaId === address && copy.isStopped);
   return messages.filter(
-    ({ role, from, obstacle }) =>
-      role === "copy" && obstacle === undefined && copies.some((copy) => copy.replicaId === from && copy.isStopped),
+    ({ role, from, to, obstacle }) => role === "copy" && obstacle === undefined && isStopped(from) && !isStopped(to),
   );
 }
 

@@ -58,6 +58,8 @@ function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationE
       return { text: "rolled back", tone: "warning" };
     case "discarded":
       return { text: "discarded by a restore", tone: "warning" };
+    case "resurrected":
+      return { text: "undone by an older version", tone: "lost" };
     case "lost":
       return { text: "acknowledged, then lost", tone: "lost" };
   }

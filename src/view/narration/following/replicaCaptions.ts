@@ -82,7 +82,8 @@ const narrateAcknowledgement: Narrator = (scene) => {
       : `${name} acknowledges ${value} to ${shownName(reply.to)}.`,
     received?.role === "stored"
       ? `With ${shownName(received.from)}'s reply, the write has enough copies.`
-      : "The write has enough copies.",
+      : describeQuorum(scene.context, scene.replicaId)?.replace(" needs", " now needs"),
+    received?.role !== "stored" && "The write has enough copies.",
     ...describeObstacles([reply]),
     listSent("commit").length > 0 && "The followers have yet to learn of the commit.",
   );
@@ -184,7 +185,7 @@ const narrateReading: Narrator = ({ name, received, after, listSent }) => {
     return createCaption(
       `${name} answers ${shownName(answer.to)} with ${formatAnswer(answer.versions)}.`,
       received?.role === "answer" && isClient(answer.to)
-        ? `With ${shownName(received.from)}'s reply, enough replicas have answered. The newest version counts.`
+        ? `With ${shownName(received.from)}'s reply, enough replicas have answered.`
         : formatAnswer(answer.versions) === formatAnswer(after.applied)
           ? "That is what its own store holds."
           : "That is what the read found.",
@@ -244,8 +245,22 @@ const narrateSending: Narrator = ({ context, name, replicaId, received, sent, af
   }
 };
 
+function explainNoChange({ context, replicaId, rejection, after }: Scene, { role, versions }: ItemMessage): string {
+  if (rejection === "oldTerm") return "It rejects entries from the leader of an older term.";
+  if (rejection === "logMismatch")
+    return "Its log does not match up to these entries, so the leader must go back further.";
+  if (findReplica(context, replicaId)?.conditions.refusesWrites) return "It refuses writes.";
+  if (includesVersion([...after.applied, ...after.logged], versions[0]))
+    return `It already has ${nameNewest(versions)}.`;
+  if (role === "snapshot") return "A snapshot takes effect only once all its parts have arrived.";
+  return `It still holds ${nameNewest(after.applied)}.`;
+}
+
 /** The replica's copy has not changed, or has gone. */
-function narrateArrival({ context, name, replicaId, received, after, isQueued, isLeaderless, sent }: Scene): Story {
+function narrateArrival(scene: Scene): Story {
+  const { context, name, replicaId, received, before, after, isQueued, isLeaderless, sent } = scene;
+  if (isLeaderless && after.applied.length === 0 && before.applied.some(({ payload }) => payload === undefined))
+    return createCaption(`${name} forgets the delete.`, "Its tombstone has outlived the grace period.");
   if (received === undefined)
     return createCaption(
       `${name} now holds ${nameNewest(after.applied)}.`,
@@ -269,25 +284,19 @@ function narrateArrival({ context, name, replicaId, received, after, isQueued, i
   if (role === "answer")
     return createCaption(
       `${name} hears that ${from} has ${formatAnswer(versions)}.`,
-      "A coordinator compares the answers, and the newest version counts.",
+      "A coordinator compares the answers, and leaves out superseded versions.",
     );
   if (role === "read") return createCaption(`${name} receives ${from}'s read.`, "It may not answer yet.");
+  const isTaken = role === "antiEntropy" && !findReplica(context, replicaId)?.conditions.refusesWrites;
   const isHeld = includesVersion([...after.applied, ...after.logged], versions[0]);
-  if (isLeaderless && !isHeld && sent.length > 0)
+  if (isLeaderless && !isHeld && (sent.length > 0 || isTaken))
     return createCaption(
       `${name} keeps ${nameNewest(after.applied)} instead of ${value}.`,
       leaderlessConfigOf(context.health.config).conflictRule === "lastWrite"
         ? "Under last write wins, the later timestamp stays."
         : "The conflict rule prefers the version that it has.",
     );
-  return createCaption(
-    `The message from ${from} changes nothing on ${name}.`,
-    isHeld && role !== "commit" && role !== "rollback"
-      ? `It already has ${value}.`
-      : findReplica(context, replicaId)?.conditions.refusesWrites
-        ? "It refuses writes."
-        : "It cannot act on that message now.",
-  );
+  return createCaption(`The message from ${from} changes nothing on ${name}.`, explainNoChange(scene, received));
 }
 
 /** The most important effect of a step comes first. */

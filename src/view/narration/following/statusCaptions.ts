@@ -92,7 +92,7 @@ function describeDelay(context: CaptionContext, { holders, version }: ItemWrite)
   );
   const ids = sources.map(({ replicaId }) => replicaId);
   const behind = item.copies
-    .filter(({ applied }) => !includesVersion(applied, version))
+    .filter(({ replicaId, logged }) => !holders.includes(replicaId) || includesVersion(logged, version))
     .map(({ replicaId }) => replicaId);
   const isMoving = item.messages.some(
     ({ to, obstacle, versions }) =>
@@ -150,6 +150,11 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
           ? "A disk lost it, or an older write had a later timestamp."
           : "The cluster went on with a log that lacks it.",
         `${client} is never told.`,
+      );
+    case "resurrected":
+      return createCaption(
+        "The deleted item is back.",
+        "No disk has its tombstone any more, and a replica that missed the delete kept an older version.",
       );
     case "rolledBack":
       return createCaption(

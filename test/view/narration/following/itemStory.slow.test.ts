@@ -5,6 +5,7 @@ import { PRODUCT, startWalk } from "../../../support/itemWalk.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const ASYNC = { cluster: { replicas: 3, mode: "async", leader: "r1" } };
+const DELETE = { kind: "write", client: clientId(1), draft: { kind: "delete", id: PRODUCT } } as const;
 const HALVES = { kind: "partition", groups: [[r1, r2, clientId(1), clientId(2)]] } as const;
 
 function startLeaderless(replicas: number, leaderless: object = {}) {
@@ -100,7 +101,7 @@ describe("the captions of a followed write", () => {
         "r1 asks r2 and r3 for the current version. Its own copy may be stale.",
         "r3 answers r1 with €129.90. That is what its own store holds.",
         "r2 answers r1 with €10. That is what its own store holds.",
-        "r1 answers c1 with €10. With r2's reply, enough replicas have answered. The newest version counts.",
+        "r1 answers c1 with €10. With r2's reply, enough replicas have answered.",
         "Read repair takes €10 from r1 to r3. r3 answered with €129.90. A read found replicas with different versions.",
         "c1 read €10 from r1. No newer write had been acknowledged when the read began.",
         "Read repair gives r3 €10. A read found replicas with different versions. Every replica has it now.",
@@ -149,9 +150,39 @@ describe("the captions of a followed write", () => {
     expect((await walk.stepUntil(/now keeps/)).at(-1)).toMatch(/keeps (€10 v3 and €10|€10 and €10 v3)\./);
   });
 
+  it("say that a deleted product is back once its tombstones have expired", async () => {
+    const walk = await startLeaderless(3, { hintedHandoff: false, tombstoneGrace: "2s" });
+    await walk.give({ kind: "crash", replicaId: r3 }, DELETE);
+    expect((await walk.stepUntil()).join()).toMatch(/r1 forgets the delete.*on 2 of 3 replicas/);
+    await walk.press("Restart r3");
+    expect((await walk.stepUntil()).at(-1)).toMatch(/^The deleted item is back/);
+  });
+
+  it("do not call a read stale for returning the sibling that outlives a delete", async () => {
+    const walk = await startLeaderless(5, { conflictRule: "siblings" });
+    await walk.give(HALVES);
+    await walk.write(3, 10);
+    await walk.wait(100);
+    await walk.give(DELETE);
+    await walk.wait(1_000);
+    await walk.give({ kind: "heal" });
+    await walk.wait(20_000);
+    await walk.read(1);
+    expect((await walk.stepUntil()).at(-1)).toMatch(/^c1 read €10 from r1\./);
+  });
+
+  it("leave a write unknown that only stopped replicas have logged", async () => {
+    const walk = await startWalk({ cluster: { replicas: 3, mode: "quorum", leader: "r1" } });
+    await walk.write(1, 10);
+    await walk.stepUntil(/r2 has stored/);
+    await walk.give(...[r1, r2, r3].map((id) => ({ kind: "crash", replicaId: id }) as const));
+    await walk.stepUntil();
+    expect(walk.item.operations).toMatchObject([{ fate: "unknown", holders: [r1, r2, r3] }]);
+  });
+
   it("end a delete, and a write that nobody takes", async () => {
     const walk = await startWalk(ASYNC);
-    await walk.give({ kind: "write", client: clientId(1), draft: { kind: "delete", id: PRODUCT } });
+    await walk.give(DELETE);
     expect((await walk.stepUntil()).at(-1)).toMatch(/^The delete is on every replica/);
     await walk.give(...[r1, r2, r3].map((id) => ({ kind: "crash", replicaId: id, silent: false }) as const));
     expect(walk.story).toBeUndefined();

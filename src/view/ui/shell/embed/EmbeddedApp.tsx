@@ -30,6 +30,7 @@ import { FailureBanner } from "../notices/FailureBanner.tsx";
 import { LiveRegion } from "../notices/LiveRegion.tsx";
 import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { RandomFaultsBadge } from "../notices/RandomFaultsBadge.tsx";
+import { SidePanel } from "../panels/SidePanel.tsx";
 import { HealButton } from "./HealButton.tsx";
 import "./embed.css";
 import { getViewName, VIEWS } from "../../../store/views.ts";
@@ -40,12 +41,17 @@ import { BackToShards, ShardHeadline } from "../../views/cluster/shards/ShardNar
 import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
 
+/** A history is of no use without reads and writes, so its Write panel takes the place of the story. */
+function showsWritePanel({ sheetOpen, panel, picture }: ViewState): boolean {
+  return sheetOpen && panel === "write" && picture === "history";
+}
+
 /** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
 function useBlockPanels({ store }: AppServices): void {
   useEffect(() => {
     const block = (state: ViewState): void => {
       const { sheetOpen, picture, notify } = state;
-      if (!sheetOpen && VIEWS[getViewName(picture)].fitsEmbed) return;
+      if (showsWritePanel(state) || (!sheetOpen && VIEWS[getViewName(picture)].fitsEmbed)) return;
       store.setState({ sheetOpen: false, ...withViews([]) });
       notify(
         `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
@@ -89,13 +95,14 @@ export default function EmbeddedApp() {
     (state) => selectLessonProgress(state) !== undefined || state.opensLesson?.chapter !== undefined,
   );
   const isPuzzle = useView(isPuzzleOpen);
+  const isWriting = useView(showsWritePanel);
   const isMap = useView(({ picture }) => picture === "map");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
   useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
   const [whole] = useState(() => toFullPageUrl(location.href));
   useTheme();
-  useFocusRecovery([isMap, isOfShards].join());
+  useFocusRecovery([isMap, isOfShards, isWriting].join());
   useBlockPanels(services);
   useEffect(() => installEmbeddedInput(services), [services]);
   return (
@@ -108,12 +115,18 @@ export default function EmbeddedApp() {
         <FailureBanner />
       </main>
       <section className="embed-side column low" aria-label="What happens">
-        {isPuzzle ? <PuzzlePanel /> : <Narration isTaught={isTaught} isSharded={isSharded} />}
+        {isWriting ? (
+          <SidePanel />
+        ) : isPuzzle ? (
+          <PuzzlePanel />
+        ) : (
+          <Narration isTaught={isTaught} isSharded={isSharded} />
+        )}
         <div className="stage-notes">
           <NoticeCard />
         </div>
         <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
-          {isTaught || isPuzzle ? null : <PlayButton />}
+          {isTaught || isPuzzle || isWriting ? null : <PlayButton />}
           {isTaught ? null : <HealButton />}
           {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />

@@ -2,7 +2,6 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { findLossTimes } from "../../../narration/writes/lossTimes.ts";
-import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
@@ -16,7 +15,7 @@ export function HistoryFooter({ id }: { readonly id: string }): ReactNode {
   };
   return (
     <div className="buttons medium">
-      {isEmbedded() ? null : <Button onClick={open}>Write, read or choose a product</Button>}
+      <Button onClick={open}>Write, read or choose a product</Button>
       <p className="quiet" role="status">
         {lostAt === undefined ? "" : `An acknowledged write was lost at ${formatClock(lostAt)}.`}
       </p>

@@ -32,7 +32,7 @@ export function StepControls(): ReactNode {
   const services = useServices();
   const isPlaying = useView(({ playing }) => playing);
   const isAtEnd = useView(hasNoNextStep);
-  const hasSteps = useView(({ followed }) => (followed?.stepCount ?? 0) > 0);
+  const canGoBack = useView(({ followed }) => (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0));
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);
   return (
@@ -42,7 +42,7 @@ export function StepControls(): ReactNode {
       </p>
       <Suggestion onDone={() => next.current?.focus()} />
       <div className="row">
-        <Button aria-disabled={!hasSteps} onClick={() => hasSteps && void stepItem(services, "back")}>
+        <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void stepItem(services, "back")}>
           Back
         </Button>
         <Button ref={next} className="grow" kind="main" onClick={() => void stepItem(services, "next")}>
