@@ -59,13 +59,8 @@ test("an asynchronous leader loses an acknowledged write", async ({ page }) => {
 
 test("a client does not read its own write", async ({ page }) => {
   const { click, send } = await startDemo(page);
-  await click(
-    "Asynchronous",
-    "Pause",
-    /^link r1 to r3/,
-    page.getByRole("menuitem", { name: "Disconnect r1 → r3" }),
-    "c3",
-  );
+  await click("Asynchronous", /^link r1 to r3/, page.getByRole("menuitem", { name: "Disconnect r1 → r3" }), "c3");
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
   await send("Write price", /c3 learns that €149 is acknowledged/);
   await send("Read", /c3 read €199 from r3, missing its own write/);
   await expect(replica(page, "r3", /follower.*term 1.*stale/)).toBeVisible();

@@ -110,4 +110,8 @@ test("on a phone, the headline keeps its reason and the buttons stay in place", 
   await expect(page.locator(".steps-reason")).toBeInViewport({ ratio: 1 });
   expect(await measure()).toEqual(places);
   await expectAccessible(page, "the Write panel on a phone");
+  await chooseFromMainMenu(page, "Timeline");
+  await expect(button(page, "Next step")).toBeHidden();
+  await chooseFromMainMenu(page, "Timeline");
+  await expect(receipt(page, "€149")).toBeVisible();
 });

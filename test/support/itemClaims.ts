@@ -38,7 +38,7 @@ const ANSWER = "(€.*\\d|nothing|\\d siblings)";
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|A read (sees|found)|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|copy counts|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);
@@ -248,7 +248,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       all(names, (one) =>
         hints(find(who)).some(({ to, stored }) => to === one && priceOf(stored.item?.payload) === parsePrice(value)),
       ),
-    "@ drops a hint": (who) => last.actor === find(who),
+    "@ deletes a hint": (who) => last.actor === find(who),
     "A hint waits for delivery": () => everyone().some((one) => hints(one).length > 0),
     "Anti-entropy can repair that": () => settings()?.antiEntropy !== false,
     "A read can repair that": () => settings()?.readRepair !== "off",
@@ -282,7 +282,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
           (text === "nothing" || one.isStale === Boolean(stale)),
       ),
     "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
-    "No newer write had been acknowledged when the read began": () => answers.length > 0,
+    "The answer was up to date when the read began": () => answers.length > 0,
     "@ got no answer to its read": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
       state.clients.some((one) => one.id === find(who) && one.open.length > 0),
@@ -299,7 +299,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "@ has its acknowledgement, so the write is complete": () => isAcknowledged(it),
     "Every replica has it": () => everyone().every((one) => holds(one, it)),
     "Every replica has (?:it now|#)|# is on every replica": () => everyone().every((one) => shows(one, it)),
-    "It is only on @": (names) => all(names, (one) => holds(one, it)) && everyone().some((one) => lacks(one, it)),
+    "The write is only on @": (names) =>
+      all(names, (one) => holds(one, it)) && everyone().some((one) => lacks(one, it)),
     "# is acknowledged, and on (\\d) of \\d replicas": (value, count) =>
       isAcknowledged(value) &&
       (isVague(value) || everyone().filter((one) => holds(one, value)).length === Number(count)),
@@ -329,6 +330,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "@ (?:is|are) cut off from @": (names, others) =>
       all(names, (one) => all(others, (other) => isCut(one, other) || isCut(other, one))),
     "The links? to @ (?:is|are) cut": (names) => all(names, (one) => isCut(actor(), one)),
+    "Only the leader takes writes, and @ does not lead": (who) => replicas.get(member(find(who)).id)?.role !== "leader",
     "There is no leader": () => [...replicas.values()].every(({ role }) => role !== "leader"),
   };
   const patterns = Object.entries(claims).map(([pattern, check]) => ({

@@ -49,6 +49,9 @@ export async function dispatchCommand(
   const { presents, playbackRate, leaveNotice, notify } = store.getState();
   const isForClass = options.resume === "whenPresenting" && presents;
   if (isForClass) leaveNotice();
+  // A follower that is cut off times out before anyone could send a write by hand.
+  const { sheetOpen, panel } = store.getState();
+  if (command.kind === "cut" && sheetOpen && panel === "write") await session.pause();
   const speed = choosePlaybackRate(services, options);
   // Set the rate first, or the story would briefly offer a button to change it.
   if (speed !== undefined) await session.setPlaybackRate(speed.next);

@@ -132,6 +132,7 @@ export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: 
       ...disk.copy,
       replicaId,
       isStale: isStale(disk.shown),
+      writer: disk.shown[0]?.positions.at(-1)?.stamp?.coordinator,
     })),
     conflict: toVersions(conflict),
     messages: [...listMessagesInFlight(trace), ...lost.map(({ message }) => message)],

@@ -44,7 +44,10 @@ export function trackSending(
   const { id, from, to } = flight;
   const obstacle = findObstacle(cluster, flight);
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
-  const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, ...request };
+  const isSuperseded =
+    flight.message.kind === "stored" &&
+    !records.some((one) => findReplicaTrace(trace, from)?.disk.siblings.includes(one));
+  const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
   const before = trace.progress.get(key);
   const isNews = before === undefined || (before === "blocked" && obstacle === undefined);

@@ -34,6 +34,8 @@ export interface ReplicaCopy extends HeldCopy {
   readonly replicaId: ReplicaId;
   /** True if a newer write has been acknowledged and can survive. A version in a conflict is not stale. */
   readonly isStale: boolean;
+  /** The replica that coordinated the newest applied write; only in a leaderless cluster. */
+  readonly writer?: ReplicaId | undefined;
 }
 
 export type MessageRole =
@@ -61,6 +63,8 @@ export interface ItemMessage {
   readonly versions: readonly ItemVersion[];
   /** The request, for a message to or from a client. */
   readonly requestId?: RequestId;
+  /** True for the confirmation of a version that its sender did not keep, because it has a newer one. */
+  readonly isSuperseded?: boolean;
   /** Why the message cannot arrive, as far as that was certain when it left. */
   readonly obstacle?: "cut" | "down" | "dropped" | undefined;
 }
@@ -68,7 +72,7 @@ export interface ItemMessage {
 interface ClientOperation {
   readonly requestId: RequestId;
   readonly clientId: ClientId;
-  /** True for the workload's operations, and false for those of the user or a script. */
+  /** True for an operation of the workload, and false if the user or a script asked for it. */
   readonly isBackground: boolean;
   /** The replica that the client asked last, or that answered it. */
   readonly replicaId: ReplicaId | undefined;

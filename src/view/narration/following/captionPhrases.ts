@@ -82,7 +82,7 @@ export function describeQuorum(context: CaptionContext, id: Address): string | u
 
 export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite): string {
   if (holders.length === 0) return "No replica has it.";
-  return holders.length === copies.length ? "Every replica has it." : `It is only on ${nameReplicas(holders)}.`;
+  return holders.length === copies.length ? "Every replica has it." : `The write is only on ${nameReplicas(holders)}.`;
 }
 
 export function describeSkipped(client: string, kind: "read" | "write"): Story {
@@ -104,5 +104,5 @@ export function narrateRead({ clientId, replicaId, outcome, versions, missed, re
       repair,
     );
   if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
-  return createCaption(`${read}.`, "No newer write had been acknowledged when the read began.");
+  return createCaption(`${read}.`, "The answer was up to date when the read began.");
 }

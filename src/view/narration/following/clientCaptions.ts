@@ -50,11 +50,12 @@ function narrateRequest(context: CaptionContext, { operation, received, sent }: 
   if (request === undefined)
     return createCaption(`${client} waits for a replica that takes ${what}.`, refusal, "The client keeps trying.");
   const target = shownName(request.to);
+  const role = findReplica(context, request.to)?.role;
   const route =
-    findReplica(context, request.to)?.role === "peer"
+    role === "peer"
       ? `There is no leader, so ${target} is to coordinate this ${operation.kind}.`
       : operation.kind === "write"
-        ? "Only the leader takes writes."
+        ? `Only the leader takes writes${role === "leader" ? "" : `, and ${target} does not lead`}.`
         : "A read sees only the writes that have been applied.";
   return createCaption(`${client} sends ${what} to ${target}.`, refusal, ...describeObstacles(sent), route);
 }
@@ -71,15 +72,11 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
       : `${nameVersion(write.replacedBy)} has already replaced it.`;
   switch (operation.outcome) {
     case "acknowledged":
-      return createCaption(
-        `${client} learns that ${value} is acknowledged.`,
-        "For the client, the write is done.",
-        holders,
-      );
+      return createCaption(`${client} learns that ${value} is acknowledged.`, "For the client, it is done.", holders);
     case "unknown":
       return createCaption(
         `${client} stops waiting for ${value}.`,
-        "Without an acknowledgement, the client cannot know whether the write took effect.",
+        "The client cannot know whether it took effect.",
         holders,
       );
     case "failed":

@@ -7,7 +7,7 @@ import { selectShownItem } from "../../store/following/followedItem.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { assessClusterHealth, isResponsive } from "../clusterHealth.ts";
 import { describeEvent } from "../events/eventText.ts";
-import { createCommandButton, createHealButton, createRecoverButton } from "../storyButtons.ts";
+import { createCommandButton, createHealButton, createKillButton, createRecoverButton } from "../storyButtons.ts";
 import { pickFittingHeadline } from "../storyPhrases.ts";
 import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { type CaptionContext, createCaption, listWrites, nameNewest, nameReceivers } from "./captionPhrases.ts";
@@ -53,6 +53,9 @@ export function selectItemStory(state: ViewState): Story | undefined {
   const orphaned = narrateOrphanedCopies(item);
   const status = orphaned ?? narrateStatus(context);
   if (step === undefined || status === undefined || orphaned !== undefined) return status;
+  const { fact } = step.event;
+  // One press may drop several messages, and the stage shows which.
+  if (fact.kind === "commandDone" && fact.command.kind === "message") return status;
   const sentence = pickFittingHeadline(`${describeEvent(step.event, getEventContext(state))}.`, status.sentence);
   return sentence === status.sentence ? status : createCaption(sentence, status.sentence, status.reason);
 }
@@ -69,6 +72,11 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
       ? undefined
       : { question: "What if they are lost?", step: createCommandButton("Drop the copies", drop, ...drops) };
   const write = listWrites(item).findLast(({ isBackground }) => !isBackground);
+  const { step: last, isAtStep } = item;
+  const isAcknowledging =
+    isAtStep && last?.kind === "replica" && last.isLeader && last.sent.some(({ role }) => role === "acknowledged");
+  if (isAcknowledging && write?.holders.length === 1 && item.copies.length > 1)
+    return { question: "What if it crashes now?", step: createKillButton(last.replicaId) };
   if (write === undefined || write.fate === "waiting") return undefined;
   const isCut = state.cuts.length > 0;
   if (isCut && item.conflict.length > 0) return { question: "Which one survives?", step: createHealButton() };

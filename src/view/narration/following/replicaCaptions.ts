@@ -160,14 +160,14 @@ const narrateHints: Narrator = ({ name, before, after, received }) => {
     );
   if (after.hints.length === before.hints.length) return undefined;
   return createCaption(
-    `${name} drops a hint.`,
+    `${name} deletes a hint.`,
     received?.role === "stored"
       ? `${shownName(received.from)} has confirmed that it arrived.`
       : "A hint is kept only until it is confirmed, expires or has to make room.",
   );
 };
 
-const narrateRepair: Narrator = ({ name, sent, received, listSent }) => {
+const narrateRepair: Narrator = ({ context, name, sent, received, listSent }) => {
   const first = sent.find(({ role }) => role in REPAIRS);
   const repair = first && REPAIRS[first.role];
   if (first === undefined || repair === undefined) return undefined;
@@ -175,7 +175,9 @@ const narrateRepair: Narrator = ({ name, sent, received, listSent }) => {
     `${repair.name} takes ${nameNewest(first.versions)} from ${name} to ${nameReceivers(listSent(first.role))}.`,
     received?.role === "answer" && `${shownName(received.from)} answered with ${formatAnswer(received.versions)}.`,
     ...describeObstacles(listSent(first.role)),
-    repair.reason,
+    first.role === "hint" && !leaderlessConfigOf(context.health.config).hintedHandoff
+      ? "Hinted handoff is off, but earlier hints are still delivered."
+      : repair.reason,
   );
 };
 
@@ -232,7 +234,7 @@ const narrateSending: Narrator = ({ context, name, replicaId, received, sent, af
         : createCaption(
             `${name} confirms ${value} to ${receivers}.`,
             ...obstacles,
-            "A copy counts only once it is confirmed.",
+            "Until this arrives, the copy is unconfirmed.",
           );
     case "undecided":
       return createCaption(

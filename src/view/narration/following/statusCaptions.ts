@@ -78,7 +78,7 @@ function narrateWaiting(context: CaptionContext, operation: FollowedOperation): 
 function describeRepair({ item, health }: CaptionContext, lacking: readonly ReplicaId[]): string {
   const { antiEntropy, readRepair, hintedHandoff } = leaderlessConfigOf(health.config);
   if (item.copies.some(({ hints }) => hints.some(({ to }) => lacking.includes(to))))
-    return "A hint waits for delivery.";
+    return hintedHandoff ? "A hint waits for delivery." : "An earlier hint will still be delivered.";
   if (antiEntropy) return "Anti-entropy can repair that.";
   if (readRepair !== "off") return "A read can repair that.";
   return hintedHandoff ? "Read repair and anti-entropy are off." : "All three kinds of repair are off.";

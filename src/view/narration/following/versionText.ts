@@ -42,7 +42,8 @@ const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: st
   refused: () => "refused",
 };
 
-export function formatMessageLabel({ role, versions }: ItemMessage): string {
+export function formatMessageLabel({ role, versions, isSuperseded }: ItemMessage): string {
+  if (isSuperseded) return "✓ received";
   if (role === "answer") return formatAnswer(versions);
   const [newest] = versions;
   const value = newest && (newest.payload === undefined ? "delete" : formatVersion(newest));

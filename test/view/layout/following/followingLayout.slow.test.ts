@@ -1,4 +1,4 @@
-// Tests that the followed item's labels fit on the stage, including those of messages that have only just left.
+// Tests that the followed item's labels fit on the stage, including the labels of messages that have only just left.
 import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";

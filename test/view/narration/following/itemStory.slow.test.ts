@@ -25,7 +25,7 @@ describe("the captions of a followed write", () => {
         "r1 commits €10 and acknowledges it. With r3's reply, the write has enough copies. The followers have yet to learn of the commit.",
         "r1 learns that r2 has received €10. No client waits for this reply.",
         "r3 applies €10. The leader has announced that the write is committed.",
-        "c1 learns that €10 is acknowledged. For the client, the write is done. Every replica has it.",
+        "c1 learns that €10 is acknowledged. For the client, it is done. Every replica has it.",
         "r2 applies €10. The leader has announced that the write is committed. Every replica has it now.",
         "€10 is on every replica. c1 has its acknowledgement, so the write is complete.",
       ]
@@ -36,14 +36,14 @@ describe("the captions of a followed write", () => {
     const walk = await startWalk(ASYNC);
     await walk.write(1, 10);
     await walk.stepUntil(/at once/);
-    await walk.give({ kind: "crash", replicaId: r1 });
+    await walk.press("Kill r1");
     expect(walk.caption).toMatch(/^r1 is down, but €10 is still in flight/);
     await walk.press("Drop the copies");
     expect(await walk.stepUntil()).toMatchInlineSnapshot(`
       [
-        "c1 learns that €10 is acknowledged. For the client, the write is done. It is only on r1.",
+        "c1 learns that €10 is acknowledged. For the client, it is done. The write is only on r1.",
         "r3 becomes the leader, without €10. The followers must match the new leader's log.",
-        "€10 was acknowledged, but is at risk. It is only on r1. The log that will prevail lacks it.",
+        "€10 was acknowledged, but is at risk. The write is only on r1. The log that will prevail lacks it.",
       ]
     `);
     await walk.press("Restart r1");
@@ -63,9 +63,9 @@ describe("the captions of a followed write", () => {
     await walk.wait(300);
     expect([walk.caption, ...(await walk.stepUntil())]).toMatchInlineSnapshot(`
       [
-        "c1 waits for €10 to be acknowledged. r1 needs 3 of 3 copies to acknowledge a write. r3 is down. It is only on r1 and r2.",
-        "c1 stops waiting for €10. Without an acknowledgement, the client cannot know whether the write took effect. It is only on r1 and r2.",
-        "The outcome of €10 is unknown to c1. It is only on r1 and r2. r3 is down. r3 has not applied it.",
+        "c1 waits for €10 to be acknowledged. r1 needs 3 of 3 copies to acknowledge a write. r3 is down. The write is only on r1 and r2.",
+        "c1 stops waiting for €10. The client cannot know whether it took effect. The write is only on r1 and r2.",
+        "The outcome of €10 is unknown to c1. The write is only on r1 and r2. r3 is down. r3 has not applied it.",
       ]
     `);
   });
@@ -103,7 +103,7 @@ describe("the captions of a followed write", () => {
         "r2 answers r1 with €10. That is what its own store holds.",
         "r1 answers c1 with €10. With r2's reply, enough replicas have answered.",
         "Read repair takes €10 from r1 to r3. r3 answered with €129.90. A read found replicas with different versions.",
-        "c1 read €10 from r1. No newer write had been acknowledged when the read began.",
+        "c1 read €10 from r1. The answer was up to date when the read began.",
         "Read repair gives r3 €10. A read found replicas with different versions. Every replica has it now.",
         "r1 learns that r3 has received €10. No client waits for this reply.",
         "Read repair has updated r3. c1 read €10 from r1. The read found an older version, and replaced it.",

@@ -29,8 +29,8 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
     const role = model.isDown || model.apart ? undefined : model.metadataRole;
     const story = role ? { ...model, state: sizes.isTerse ? role.terse : role.words } : model;
     const { realNow, isUnhurried, glides, isOpen } = attention;
-    // A count of one is usually the followed item, whose label says "stale" only after an acknowledgement.
-    const isBehind = gapDwell.isSettled(story.lacks > (sizes.hidesLog ? 1 : 0), realNow, isUnhurried);
+    // A count of all stale items would seem to contradict the followed item's label.
+    const isBehind = gapDwell.isSettled(story.lacks > 0 && !sizes.hidesLog, realNow, isUnhurried);
     const isUnsettled = writeDwell.isSettled(
       story.unsettledHue !== undefined || story.copies !== undefined,
       realNow,

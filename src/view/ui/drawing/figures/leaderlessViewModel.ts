@@ -4,6 +4,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
+import type { FollowedItem } from "../../../../model/protocol/following/followedItem.ts";
 import type {
   Frame,
   ItemStatus,
@@ -135,6 +136,13 @@ function newestOf(items: readonly WrittenItem[]): WrittenItem | undefined {
   );
 }
 
+/** Beside a followed item's label, the colour of another item's write would seem to contradict it. */
+function findFollowedHue({ copies }: FollowedItem, id: ReplicaId, cluster: ClusterConfig): number | undefined {
+  const { writer, applied = [] } = copies.find(({ replicaId }) => replicaId === id) ?? {};
+  const isSettled = copies.every((other) => other.applied[0]?.number === applied[0]?.number);
+  return writer === undefined || isSettled ? undefined : coordinatorHue(writer, cluster);
+}
+
 /** The colour of the newest write that a replica has and another lacks, so replicas with the same data look alike. */
 export function findUnsettledHue(
   { standings }: LeaderlessFrame,
@@ -177,7 +185,9 @@ export function buildLeaderlessViewModel(
     late: apart === undefined && replica.lag >= LONG_LAG ? describeDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
-    unsettledHue: findUnsettledHue(peer, written, cluster),
+    unsettledHue: context.frame.followed
+      ? findFollowedHue(context.frame.followed, replicaId, cluster)
+      : findUnsettledHue(peer, written, cluster),
     state: !alive ? "down" : isCutOff ? "isolated" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joining",
     metadataRole: describeMetadataRole(replica, context.frame),
     lastTask: lastTaskOf(replicaId, own, context),

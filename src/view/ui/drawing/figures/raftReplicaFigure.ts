@@ -59,6 +59,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
             missing: strip.cells.filter(({ term }, slot) => term === 0 && strip.terms[slot]).length,
             gone,
             hasGoneLine,
+            hasCopyLabel: sizes.copy !== undefined,
             namesFollower: namesFollower && !sizes.hidesLog,
           })
         : detailedCardText(story, { ...facts, isFull, hasNote });

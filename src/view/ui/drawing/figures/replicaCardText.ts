@@ -22,6 +22,8 @@ interface SimpleCardOptions extends ReplicaBacklog, CardSpace {
   readonly gone: number;
   /** Whether the card has a separate line for lost writes. */
   readonly hasGoneLine: boolean;
+  /** Below a followed item's label, "had this" would seem to mean that version. */
+  readonly hasCopyLabel?: boolean;
   /** False in a large cluster, where only the other roles are worth naming. */
   readonly namesFollower: boolean;
 }
@@ -60,7 +62,7 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   const keepsTitle = (story.shape === "dead" || hasMajority(story)) && !hasBacklogSpace(facts);
   return {
     ...arrangeBacklog(title, keepsTitle ? "" : story.late, queue, facts),
-    note: hasGoneLine ? [lostWritesSpan(story.name, gone, false)] : [],
+    note: hasGoneLine ? [lostWritesSpan(story.name, gone, facts.hasCopyLabel === true)] : [],
     row: [],
   };
 }

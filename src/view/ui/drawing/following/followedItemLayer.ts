@@ -20,7 +20,7 @@ import { appendCopyLabel } from "./copyLabel.ts";
 import { createMessageLabel, type LabelledMessage, type MessageLabel } from "./messageLabel.ts";
 import "./following.css";
 
-/** Further messages are drawn like those of other items. */
+/** Further messages are dimmed, like the other traffic. */
 const MAX_LABELLED_MESSAGES = 24;
 const MIN_ROOMY_TEXT_SIZE = 15;
 

@@ -1,5 +1,5 @@
 /** Lists the writes and reads of the followed item with their endings. A user's write opens to show its receipt. */
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { FollowedItem, FollowedOperation } from "../../../../../model/protocol/following/followedItem.ts";
 import type { Receipt } from "../../../../../model/protocol/requests/receipt.ts";
 import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
@@ -71,6 +71,8 @@ function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode
 
 export function OperationList({ item }: { readonly item: FollowedItem | undefined }): ReactNode {
   const list = useRef<HTMLElement>(null);
+  const [hasOpenRow, setHasOpenRow] = useState(false);
+  const offersRetry = item?.operations.some(({ outcome, isBackground }) => outcome === "unknown" && !isBackground);
   const newest = item?.operations.findLast(({ isBackground }) => !isBackground)?.requestId;
   useEffect(() => {
     if (newest !== undefined && list.current !== null) list.current.scrollTop = 0;
@@ -79,6 +81,8 @@ export function OperationList({ item }: { readonly item: FollowedItem | undefine
     <section
       ref={list}
       className="write-operations column upwards line-above"
+      data-tall={hasOpenRow || offersRetry ? "" : undefined}
+      onToggle={({ currentTarget }) => setHasOpenRow(currentTarget.querySelector("[open]") !== null)}
       aria-label="Writes and reads"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
       tabIndex={0}

@@ -38,7 +38,7 @@ export function StepControls(): ReactNode {
   return (
     <div className="rows gap-1">
       <p className={isAtEnd ? "note" : "only-read"} role="status">
-        {isAtEnd ? `There is no further step in the next ${formatShortDuration(NEXT_STEP_HORIZON)}.` : ""}
+        {isAtEnd ? `There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
       <Suggestion onDone={() => next.current?.focus()} />
       <div className="row">
