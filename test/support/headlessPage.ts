@@ -4,7 +4,7 @@ import { expect, onTestFinished, vi } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
-import { type RealClock, systemClock } from "../../src/host/realClock.ts";
+import { type RealClock, systemClock, yieldToOtherTasks } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { AppServices } from "../../src/view/controllers/services.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
@@ -44,6 +44,8 @@ export async function createHeadlessPage(clock = systemClock) {
       const batch = collector.take();
       if (batch !== undefined) apply(batch);
       await new Promise((resolve) => setTimeout(resolve, 1));
+      // Node handles no messages while a timer is due, so two pages could starve a replay that yields between slices.
+      await yieldToOtherTasks(systemClock);
     }
     session.close();
   };
