@@ -236,7 +236,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "# is only in its log": (value) => logged(actor()).includes(parsePrice(value)),
     "The leader ha(?:d already committed it, so it is applied at once|s announced that the write is committed)": () =>
       shows(actor(), it) && member(actor()).status.role === "follower",
-    "Enough replicas have stored its log up to this write": () => member(actor()).status.role === "leader",
+    "It has enough copies for a commit": () => member(actor()).status.role === "leader",
     [`${REPAIR} gives @ #`]: (kind, who, value) => isOfKind(kind, last.flight?.message) && shows(find(who), value),
     [`${REPAIR} takes # from @ to @`]: (kind, value, from, to) =>
       sends(from, to, (message) => isOfKind(kind, message) && carries(value)(message)),

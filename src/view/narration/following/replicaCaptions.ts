@@ -144,9 +144,8 @@ const narrateLogChange: Narrator = (scene) => {
   if (applied.length === 0) return undefined;
   return createCaption(
     `${name} ${isLeader ? "commits" : "applies"} ${nameNewest(applied)}.`,
-    isLeader
-      ? "Enough replicas have stored its log up to this write."
-      : "The leader has announced that the write is committed.",
+    isLeader ? "It has enough copies for a commit." : "The leader has announced that the write is committed.",
+    isLeader && findWrite(context.item, applied[0])?.outcome === "pending" && describeQuorum(context, scene.replicaId),
     describeEnding(scene),
   );
 };

@@ -49,10 +49,11 @@ function showsWritePanel({ sheetOpen, panel, picture }: ViewState): boolean {
 /** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
 function useBlockPanels({ store }: AppServices): void {
   useEffect(() => {
-    const block = (state: ViewState): void => {
+    const block = (state: ViewState, before: ViewState = state): void => {
       const { sheetOpen, picture, notify } = state;
       if (showsWritePanel(state) || (!sheetOpen && VIEWS[getViewName(picture)].fitsEmbed)) return;
       store.setState({ sheetOpen: false, ...withViews([]) });
+      if (showsWritePanel(before) && picture === "stage") return;
       notify(
         `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
       );
