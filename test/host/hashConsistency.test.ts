@@ -44,6 +44,7 @@ const userCommands: readonly (Command | undefined)[] = [
   { kind: "refuseWrites", replicaId: replicaId(2) },
   { kind: "corrupt", replicaId: replicaId(1) },
   { kind: "acceptWrites", replicaId: replicaId(2) },
+  { kind: "timeOut", replicaId: replicaId(2) },
 ];
 
 const shardOf = ({ config }: RunInputs) => (config.shards === undefined ? undefined : 1);

@@ -120,6 +120,25 @@ export function describeSessionContract(
       expect(next?.status.currentTerm).toBeGreaterThan(1);
     });
 
+    it("shows a timeout at once while paused, so that two of them split the vote", async () => {
+      const { session } = await anOpenSession();
+      const leader = present(findLeader(await session.pull()), "a leader").replicaId;
+      const timeOut = (id: ReplicaId) => session.command({ kind: "timeOut", replicaId: id });
+      expect(await timeOut(leader)).toMatchObject({ taken: false });
+      await session.command({ kind: "crash", replicaId: leader });
+      expect(await timeOut(leader)).toMatchObject({ taken: false });
+      for (const id of replicaIds(3).filter((other) => other !== leader)) {
+        await timeOut(id);
+        const { replicas, playing } = await session.pull();
+        expect(playing).toBe(false);
+        expect(replicas[id - 1]?.status).toMatchObject({ role: "candidate", currentTerm: 2, votedFor: id });
+        await expectReplayable(session);
+      }
+      expect(findLeader(await frameAt(session, millis(5_140)))).toBeUndefined();
+      expect(findLeader(await frameAt(session, seconds(7)))?.status.currentTerm).toBeGreaterThan(2);
+      await expectReplayable(session);
+    });
+
     it("restarts a replica from its disk alone", async () => {
       const { session, machines } = await anOpenSession();
       const follower = present(

@@ -256,6 +256,9 @@ const PAST_FAULT_CLAIMS: readonly NarrationClaim[] = [
     return command.kind === "pause" && command.replicaId === id && describeDuration(command.lasts ?? ZERO) === time;
   }),
   [/^Its messages waited until it resumed$/, (t) => t.isAwake(target(t))],
+  about(/^r\d's election timer fired early$/, (t, id) => wasLast(t, "timeOut", id)),
+  [/^With pre-vote, replicas that still hear a leader refuse an election$/, (t) => t.config.rules.preVote],
+  [/^Without pre-vote, a timeout starts a new term, even under a healthy leader$/, (t) => !t.config.rules.preVote],
   about(/^Leadership has moved to r\d$/, (t, id) => t.isLeading(id) && wasLast(t, "transfer", id)),
   [/^A planned transfer does not have to wait for a timeout$/, (t) => wasLast(t, "transfer")],
   about(/^r\d was promoted without an election$/, (t, id) => wasLast(t, "promote", id)),

@@ -1,6 +1,6 @@
 /**
  * LeaderStability (Raft thesis sections 4.2.3 and 9.6): a healthy leader that has been connected to a healthy majority
- * for a maximum election timeout is not deposed, except by `promote` or a leadership transfer.
+ * for a maximum election timeout is not deposed, except by `promote`, `timeOut` or a leadership transfer.
  */
 import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
 import { type Micros, micros, toSeconds } from "../../base/units.ts";

@@ -139,6 +139,7 @@ const REFUSED_FIELDS: Readonly<Partial<Record<Command["kind"], string>>> = {
   setAskAgain: "askAgainAfter",
   promote: "replicaId",
   transfer: "replicaId",
+  timeOut: "replicaId",
   forceNewCluster: "replicaId",
   addMachine: "machine",
   removeMachine: "machine",

@@ -66,7 +66,7 @@ export function voteSteps(
   });
 }
 
-/** Reasons why `who` began an election: a leader handed over to it, it won a pre-vote, or it heard no leader. */
+/** Reasons why `who` began an election: a leadership transfer, the user's command, a won pre-vote or a silent leader. */
 export function electionReasons(
   past: ChronicleIndex,
   event: ChronicleEvent,
@@ -78,6 +78,8 @@ export function electionReasons(
     const started = past.last(asked.from, event, (other) => factOf(other, "transferStarted")?.to === who);
     return [factStep(past, started, "transferStarted")];
   }
+  if ((past.event(event.continues ?? event.id) ?? event).trigger.kind === "told")
+    return [factStep(past, past.lastFault(["timeOut"], who, event), "commandDone")];
   if (event.trigger.kind !== "timer") {
     return [...voteSteps(past, event, who, fact.term, true), campaignStep(past, who, fact.term, true, event)];
   }

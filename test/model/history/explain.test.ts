@@ -377,6 +377,26 @@ describe("why", () => {
     );
   });
 
+  it.each([
+    { preVote: false, factor: 1 },
+    { preVote: false, factor: 60 },
+    { preVote: true, factor: 1 },
+  ])("a timer was fired by hand: the command, and no silence (%o)", ({ preVote, factor }) => {
+    const written = chronicleOf({
+      until: seconds(3),
+      cluster: { rules: { ...DEFAULT_RULES, preVote } },
+      commands: [
+        { at: seconds(1.8), command: { kind: "slow", replicaId: r2, factor } },
+        { at: seconds(2), command: { kind: "timeOut", replicaId: r2 } },
+      ],
+    });
+    const find = (kind: string) => written.events.find(({ facts }) => facts.some(({ fact }) => fact.kind === kind));
+    const { at, id } = present(find("electionStarted"), "an election");
+    expect(at > seconds(2), "it waited for queued work").toBe(factor > 1);
+    expect(sentences(explained(written, { kind: "event", at, event: id })).slice(1)).toEqual(["You made r2 time out"]);
+    expect(written.events.every(({ standing }) => (standing?.term ?? 1) === 1)).toBe(preVote);
+  });
+
   it("with pre-vote an election begins since others would vote", () => {
     const careful = chronicleOf({
       until: seconds(4),

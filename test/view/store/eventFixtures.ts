@@ -179,6 +179,7 @@ const commands: readonly Command[] = [
   { kind: "distance", replicaId: r1, extra: millis(0) },
   { kind: "corrupt", replicaId: r1 },
   { kind: "promote", replicaId: r1 },
+  { kind: "timeOut", replicaId: r1 },
   { kind: "isolate", replicaId: r1 },
   { kind: "message", flight: 7, action: { kind: "drop" } },
   { kind: "message", flight: 7, action: { kind: "delay", by: millis(30) } },

@@ -207,6 +207,7 @@ export const actionCodec = unionCodec(
     replicaAction("distance", { extra: withDefault(durationCodec, ZERO) }),
     replicaAction("corrupt", {}),
     replicaAction("promote", {}),
+    replicaAction("timeOut", {}),
     replicaAction("transfer", {}),
     replicaAction("isolate", {}),
     /**

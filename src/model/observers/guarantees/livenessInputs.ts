@@ -104,7 +104,7 @@ export function recordHealth(state: ClusterView, health: LivenessCheckers): void
 export function recordCommand(state: ClusterView, health: LivenessCheckers, command: Command): void {
   const { now, config } = state;
   const { circumstances, liveness, leaderStability } = health;
-  const changesAll = command.kind.startsWith("set") || command.kind === "message";
+  const changesAll = command.kind.startsWith("set") || command.kind === "message" || command.kind === "timeOut";
   if (changesAll) circumstances.configure(now, config.cluster.electionTimeout.max);
   if (command.kind === "promote") circumstances.disturb(now, command.replicaId);
   if (command.kind === "transfer") recordTransfer(state, health);

@@ -49,6 +49,14 @@ export const FEATURES = {
     unsharded: true,
     sharded: true,
   },
+  timeOut: {
+    title: "Firing an election timer (`timeOut`)",
+    raft: true,
+    primaryBackup: "With a controller, replicas have no election timer.",
+    leaderless: "A leaderless cluster has no election timer.",
+    unsharded: true,
+    sharded: true,
+  },
   controller: {
     title: "Killing and pausing the controller",
     raft: "This cluster elects its leader and has no controller.",

@@ -34,6 +34,8 @@ export type ReplicaCommand =
   | { readonly kind: "promote"; readonly replicaId: ReplicaId }
   /** Makes the leader hand over to the replica, which asks for votes at once (Raft thesis section 3.10). */
   | { readonly kind: "transfer"; readonly replicaId: ReplicaId }
+  /** Fires the replica's election timer early. Unlike a transfer, it respects pre-vote. */
+  | { readonly kind: "timeOut"; readonly replicaId: ReplicaId }
   /** Isolates the replica from all other replicas and all clients. */
   | { readonly kind: "isolate"; readonly replicaId: ReplicaId }
   /** Asks for the replica's removal. With `handOver`, a leader transfers leadership first. */
@@ -131,6 +133,7 @@ export const FAULTS: Readonly<
   corrupt: { target: "replica", effect: "none", repair: undefined },
   promote: { target: "replica", effect: "none", repair: undefined, feature: "leaderChange" },
   transfer: { target: "replica", effect: "none", repair: undefined, feature: "leaderChange" },
+  timeOut: { target: "replica", effect: "none", repair: undefined, from: ["up"], feature: "timeOut" },
   isolate: { target: "machine", effect: "disconnect", repair: { kind: "heal" } },
   removeReplica: { target: "machine", effect: "none", repair: undefined, feature: "manualMembership" },
   replaceReplica: { target: "machine", effect: "none", repair: undefined, feature: "manualMembership" },

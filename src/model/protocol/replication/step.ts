@@ -94,6 +94,8 @@ export type ReplicaInput =
   | { readonly kind: "promote" }
   /** An operator's command: the replica, which leads, hands over to the follower `to`. */
   | { readonly kind: "transfer"; readonly to: ReplicaId }
+  /** The user's command: the election timer fires early. A busy replica first finishes its queued work. */
+  | { readonly kind: "timeOut" }
   /** Replaces the leader's list of membership requests. */
   | { readonly kind: "orders"; readonly orders: readonly MembershipRequest[] }
   /** An operator's command: the replica becomes the only member, and leads in `term` or a later term. */

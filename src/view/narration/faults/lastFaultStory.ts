@@ -50,7 +50,7 @@ const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["ac
 type ToldElsewhere =
   | Exclude<Command["kind"], FaultKind>
   | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "acceptWrites" | "distance" | "isolate")
-  | ("promote" | "transfer" | "removeReplica" | "replaceReplica" | "forceNewCluster")
+  | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster")
   | ("crashController" | "restartController" | "pauseController" | "resumeController")
   | ("partition" | "heal" | "restore");
 
@@ -93,6 +93,13 @@ function describePastFault(context: StoryContext, { command, at, replica, leader
     return {
       sentence: `${who} was paused for ${describeDuration(command.lasts)}.`,
       reason: "Its messages waited until it resumed.",
+    };
+  if (command.kind === "timeOut")
+    return {
+      sentence: `${who}'s election timer fired early.`,
+      reason: context.config.rules.preVote
+        ? "With pre-vote, replicas that still hear a leader refuse an election."
+        : "Without pre-vote, a timeout starts a new term, even under a healthy leader.",
     };
   if (command.kind === "transfer" && isElectedLeader)
     return {

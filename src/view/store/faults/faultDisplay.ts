@@ -123,6 +123,7 @@ export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> }
     noun: "a leadership transfer",
     text: (who) => `You requested a leadership transfer to ${who}`,
   },
+  timeOut: { mark: "settings", noun: "an early timeout", text: (who) => `You made ${who} time out` },
   isolate: { mark: "partition", noun: "an isolated replica", text: (who) => `You isolated ${who}` },
   removeReplica: { mark: "members", noun: "a removed replica", text: (who) => `You asked to remove ${who}` },
   replaceReplica: { mark: "members", noun: "a replaced replica", text: (who) => `You asked to replace ${who}` },

@@ -27,7 +27,7 @@ const NO_FAULTS: readonly string[] = ["search", "write", "machine", "tune", "slo
 
 function listFaults(entries: readonly MenuEntry[]): readonly MenuEntry[] {
   return entries
-    .filter(({ id }) => !NO_FAULTS.includes(id))
+    .filter(({ id, unavailable }) => unavailable === undefined && !NO_FAULTS.includes(id))
     .flatMap((entry) => (entry.choices ? listFaults(entry.choices) : entry));
 }
 

@@ -162,6 +162,7 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   raftRules: [withActions({ do: "setRule", rule: "readConfirmation", on: false })],
   controller: ["crashController", "pauseController"].map((name) => withActions({ do: name, for: "300ms" })),
   votingRules: [withActions({ do: "setRule", rule: "preVote", on: true })],
+  timeOut: [withActions({ do: "timeOut", replica: "r2", shard: "A" })],
   leaderChange: ["transfer", "promote"].map((name) => withActions({ do: name, replica: "r2", shard: "A" })),
   readPolicy: [withActions({ do: "setPolicy", readPolicy: "leader" })],
   degradedMode: [withActions({ do: "setDegrade", on: true })],

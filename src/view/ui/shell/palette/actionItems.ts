@@ -7,12 +7,14 @@ import { buildClusterMembershipItems } from "../../../controllers/membershipMenu
 import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { canRemoveMachine } from "../../../narration/shards/rebalancePlan.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
 import { isAwaitingGuess, isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
+import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { VIEW_NAMES, VIEWS } from "../../../store/views.ts";
-import { getUnavailableReason, hasPresenterControls } from "../../shared/actions/actionAvailability.ts";
+import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import { ACTION_IDS, type Action } from "../../shared/actions/actionTypes.ts";
 import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
@@ -22,6 +24,7 @@ import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../../vi
 import { buildControllerMenu } from "../../views/cluster/stage/controllerMenu.ts";
 import type { MenuEntry, MenuGroup } from "../../views/cluster/stage/menuEntry.ts";
 import { buildReplicaMenu } from "../../views/cluster/stage/replicaMenu.ts";
+import { timeOutEntry } from "../../views/cluster/stage/timeOutEntry.ts";
 import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
@@ -31,7 +34,7 @@ function buildRegisteredItems(action: Action, state: ViewState): readonly Palett
     {
       title: getActionName(action, state),
       ...action.help,
-      badge: action.key === undefined || hasPresenterControls(state) ? undefined : formatShortcut(action.key),
+      badge: action.key === undefined || showsSlides(state) ? undefined : formatShortcut(action.key),
       unavailable: getUnavailableReason(action, state),
       perform: (services) => performAction(action, services),
     },
@@ -81,7 +84,7 @@ function formatTitle(path: readonly MenuEntry[], target: string | undefined): st
 }
 
 function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuEntry[] = []): readonly PaletteItem[] {
-  const { id, note, perform, choices = [] } = entry;
+  const { id, note, unavailable, perform, choices = [] } = entry;
   // Healing affects the whole network, and is already a registered action.
   if (id === "heal") return [];
   const path = [...parents, entry];
@@ -89,7 +92,14 @@ function flattenEntry(entry: MenuEntry, target?: string, parents: readonly MenuE
   const [description = "", synonyms = []] =
     path.map((step) => MENU_ENTRY_HELP[step.id]).findLast((help) => help !== undefined) ?? [];
   return [
-    { title: formatTitle(path, target), description: note ?? description, synonyms, family: target && id, perform },
+    {
+      title: formatTitle(path, target),
+      description: note ?? description,
+      synonyms,
+      family: target && id,
+      unavailable,
+      perform,
+    },
   ];
 }
 
@@ -102,9 +112,16 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
   if (sharded === undefined || !isShardOverview(state)) {
     return [
       ...buildClusterMembershipItems(state).flatMap((entry) => flattenEntry(entry)),
-      ...replicas.flatMap(({ replicaId }) =>
-        flattenMenu(buildReplicaMenu(replicaId, state, frame), shownName(replicaId)),
-      ),
+      // Only the first match of a family is shown, so an available one goes first.
+      ...replicas
+        .flatMap((replica) => {
+          const omitted = selectSupports(state, "timeOut") ? [] : [timeOutEntry(replica, state)];
+          return flattenMenu(
+            [...buildReplicaMenu(replica.replicaId, state, frame), omitted],
+            shownName(replica.replicaId),
+          );
+        })
+        .toSorted((a, b) => Number(a.unavailable !== undefined) - Number(b.unavailable !== undefined)),
     ];
   }
   const warning = rollingRestartWarning(sharded);
@@ -131,6 +148,6 @@ export function buildActionItems(state: ViewState, frame: Frame | undefined): re
   const fromMenus = [...buildMenuItems(state, frame), ...buildControllerItems(state)];
   return [
     ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),
-    ...fromMenus.map((item) => ({ ...item, unavailable })),
+    ...fromMenus.map((item) => ({ ...item, unavailable: unavailable ?? item.unavailable })),
   ];
 }

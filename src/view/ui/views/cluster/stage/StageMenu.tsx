@@ -157,16 +157,16 @@ function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): st
   return JSON.stringify([replicaId, alive ? role : "down", conditions]);
 }
 
-function EntryItem({ entry: { name, note, key, choices, perform } }: { readonly entry: MenuEntry }) {
+function EntryItem({ entry: { name, note, unavailable, key, choices, perform } }: { readonly entry: MenuEntry }) {
   const services = useServices();
   if (choices === undefined || choices.length === 0) {
     return (
       <Menu.Item
         className="menu-item apart breaks"
-        disabled={choices !== undefined}
+        disabled={choices !== undefined || unavailable !== undefined}
         onClick={() => void perform?.(services)}
       >
-        <MenuItemLabel name={name} note={note} />
+        <MenuItemLabel name={name} note={unavailable ?? note} />
         {key === undefined ? null : (
           <span className="menu-item-key faint" aria-hidden="true">
             {key}

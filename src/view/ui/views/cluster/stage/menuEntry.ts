@@ -14,6 +14,8 @@ export interface MenuEntry {
   readonly name: string;
   /** A second line that explains the action's cost. */
   readonly note?: string | undefined;
+  /** Why the entry is disabled. It replaces the note. */
+  readonly unavailable?: string | undefined;
   /** The keyboard shortcut with the same effect, if there is one. */
   readonly key?: string;
   readonly perform?: (services: AppServices) => void | Promise<void>;

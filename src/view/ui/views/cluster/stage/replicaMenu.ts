@@ -26,6 +26,7 @@ import {
   panelEntries,
   submenuEntries,
 } from "./menuEntry.ts";
+import { timeOutEntry } from "./timeOutEntry.ts";
 import { writeToReplica } from "./writeToReplica.ts";
 
 const SLOW_FACTORS = [2, 5, 20];
@@ -81,6 +82,7 @@ export function buildReplicaMenu(
       killOrRestartEntry(replicaId, replica),
       ...(isIsolated ? healing : isolating),
       ...slowDownEntries(replica, state),
+      ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),
       ...panelEntries(looking),
     ],
     submenuEntries("more", "More", more),
@@ -111,7 +113,7 @@ function slowDownEntries(
 /** The commands whose entries are outside the Process submenu. */
 type ListedElsewhere =
   | ("restart" | "isolate" | "distance" | "disk" | "corrupt" | "wipe" | "clock")
-  | ("promote" | "transfer" | "removeReplica" | "replaceReplica" | "forceNewCluster");
+  | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster");
 
 /** Entries that cause or end faults of a replica's process. */
 function processEntries({ replicaId, alive, conditions }: ReplicaSummary, { refusing }: ClusterKindText): MenuGroup {
