@@ -198,18 +198,20 @@ test("an in-flight message can be dropped by keyboard from its link's menu", { t
   await page
     .getByRole("menuitem", { name: /to go$/ })
     .first()
-    .press("ArrowRight");
-  await page.getByRole("menuitem", { name: "Drop", exact: true }).press("Enter");
+    .press("Enter");
+  await page.getByRole("button", { name: "Drop", exact: true }).press("Enter");
+  await page.getByRole("button", { name: "Back to Events" }).press("Enter");
   await expect(dropped).toHaveCount(1);
 });
 
-test("clicking an in-flight message opens its menu", { tag: "@long" }, async ({ still: page }) => {
+test("clicking an in-flight message opens the inspector", { tag: "@long" }, async ({ still: page }) => {
   const link = page.getByRole("button", { name: /^link r1 to r2/ });
-  const menu = page.getByRole("menu", { name: /^Actions for the message/ });
+  const inspector = page.getByRole("region", { name: "Inspector" });
   await stepUntilMessageInFlight(page, link);
   const at = await findMessageOnLink(page, link);
   await page.mouse.click(at.x, at.y);
-  await menu.getByRole("menuitem", { name: "Duplicate" }).click();
+  await inspector.getByRole("button", { name: "Duplicate" }).click();
+  await inspector.getByRole("button", { name: /^(Close the panel|Back to)/ }).click();
   await expect((await events(page)).filter({ hasText: "You duplicated a message" })).toHaveCount(1);
 });
 
@@ -244,8 +246,8 @@ test("one direction of a link gets its own latency distribution and is shown as 
 test("paused and slow replicas are labelled, and a timed pause ends by itself", {
   tag: "@long",
 }, async ({ still: page }) => {
-  await chooseReplicaAction(page, replica(page, "r3"), "More", "Inspect…");
-  const machine = page.getByRole("dialog", { name: "Inspect r3" });
+  await chooseReplicaAction(page, replica(page, "r3"), "More", "Set faults…");
+  const machine = page.getByRole("dialog", { name: "Faults of r3" });
   await machine.getByRole("textbox", { name: "Slowdown" }).fill("4");
   await machine.getByRole("button", { name: "Pause", exact: true }).click();
   await page.keyboard.press("Escape");

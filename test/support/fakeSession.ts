@@ -157,7 +157,9 @@ export class FakeSession implements ClusterSession, SessionActivity {
     return Promise.resolve(true);
   }
 
-  stepItem(): Promise<SeekResult> {
+  seekStep(direction: "next" | "back"): Promise<SeekResult> {
+    if (direction === "next") this.steps += 1;
+    else this.stepsBack += 1;
     this.show({ playing: false });
     return Promise.resolve(this.finding);
   }
@@ -220,6 +222,21 @@ export class FakeSession implements ClusterSession, SessionActivity {
       return this.conflictsNow;
     },
     writeList: async () => ({ lost: [], failed: [] }),
+    inspect: async (target) => {
+      const { virtualNow: at, config, flights } = this.frame;
+      const flight = flights.find(({ id }) => target.kind === "message" && id === target.flight);
+      return {
+        at,
+        cluster: config.cluster,
+        address: target.kind === "message" ? target.to : target.replicaId,
+        process: "up",
+        replica: undefined,
+        client: undefined,
+        assignment: undefined,
+        message: flight?.summary && { summary: flight.summary },
+        fate: flight ? { kind: "inFlight", at: flight.deliverAt } : { kind: "unsent" },
+      };
+    },
     itemCopies: async () => [],
     itemHistory: async (id) => ({
       id,

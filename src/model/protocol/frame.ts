@@ -13,6 +13,7 @@ import type { Version } from "./item.ts";
 import type { PartitionConflict } from "./leaderless/conflict.ts";
 import type { MetadataFrame } from "./leaderless/metadata.ts";
 import type { Members, Membership, OperatorRequest } from "./membership/membership.ts";
+import type { MessageSummary } from "./network/messageSummary.ts";
 import type { MessageShape } from "./network/messages.ts";
 import type { RequestId } from "./replication/log.ts";
 import type { ReplicaStatus } from "./replication/step.ts";
@@ -31,6 +32,7 @@ import type {
   ShardsConfig,
   WriteHarm,
 } from "./shards/shards.ts";
+import type { StepOutcome } from "./steps/steps.ts";
 import type { ModeCounts } from "./writes/modeCounts.ts";
 
 /** One square in the picture of a replica's log. It stands for one log index. */
@@ -166,6 +168,8 @@ export interface MessageFrame {
   readonly deliverAt: Micros;
   /** Time at which the message is lost; undefined if it arrives. A lost message stays in the frame for a while. */
   readonly lostAt: Micros | undefined;
+  /** Only while the run is paused, for the message's label. */
+  readonly summary?: MessageSummary;
 }
 
 /** The operation that a client has open, or the last operation that it has finished. */
@@ -382,6 +386,8 @@ export interface Frame {
   /** The item that the frame was requested for. It is absent, and `isTracing` is true, until its past is computed. */
   readonly followed?: FollowedItem | undefined;
   readonly isTracing?: boolean;
+  /** Present while the run is paused where a step through the whole cluster has left it. */
+  readonly stepped?: StepOutcome | undefined;
   readonly receipts: readonly Receipt[];
   /** Searches that the user asked for, the newest first. */
   readonly searches: readonly UserSearch[];

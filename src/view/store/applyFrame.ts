@@ -14,6 +14,7 @@ import { isConnected } from "./clusterSelectors.ts";
 import { findRepeatedElections, getElectionCandidate } from "./events/electionEvents.ts";
 import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, getBranchStart, isBeforeBranch } from "./frameCollector.ts";
+import { selectInspected } from "./inspection/inspectorPanel.ts";
 import { addConflictMarks } from "./leaderless/conflictMarks.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membership/membershipView.ts";
 import { listOpenViews, withViews } from "./openViews.ts";
@@ -195,6 +196,7 @@ export function extractFrameState(before: RunState & ShardSelection, whole: Fram
     embedding: keepIfEqual(before.embedding, frame.embedding),
     conflict: keepIfEqual(before.conflict, frame.conflict),
     followed: keepIfEqual(before.followed, frame.followed),
+    stepped: keepIfEqual(before.stepped, frame.stepped),
     receipts: keepIfEqual(before.receipts, frame.receipts),
     searches: keepIfEqual(before.searches, frame.searches),
     failure: keepIfEqual(before.failure, frame.failure),
@@ -242,10 +244,13 @@ function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | 
   return kept.length === open.length ? {} : withViews(kept, before);
 }
 
-/** A shard stays open for its view or its followed item if the new run has that shard, for example after an undo. */
+/** A shard stays open for its view, followed item or inspector if the new run has that shard, as after an undo. */
 function findKeptShard(before: ViewState, { sharded }: Frame): number | undefined {
   const { shard, picture, lesson, opensLesson, isFollowing } = before;
-  const isKept = (isShardView(picture) || isFollowing) && lesson?.chapter === undefined && opensLesson === undefined;
+  const isKept =
+    (isShardView(picture) || isFollowing || selectInspected(before) !== undefined) &&
+    lesson?.chapter === undefined &&
+    opensLesson === undefined;
   return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
 }
 

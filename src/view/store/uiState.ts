@@ -4,6 +4,7 @@ import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ImportedDataset, RequiredDataset } from "../../model/protocol/dataset.ts";
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
+import type { InspectionTarget } from "../../model/protocol/inspection/inspection.ts";
 import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
@@ -21,9 +22,9 @@ import type { MainViewName } from "./views.ts";
 
 /** The selected element on the stage. A link has a direction. */
 export type Selection =
-  | { readonly kind: "replica"; readonly replicaId: ReplicaId }
-  | { readonly kind: "message"; readonly flight: number; readonly from: Address; readonly to: Address }
+  | InspectionTarget
   | { readonly kind: "link"; readonly from: Address; readonly to: Address }
+  | { readonly kind: "region"; readonly name: string }
   | { readonly kind: "controller" }
   | { readonly kind: "client"; readonly clientId: ClientId };
 
@@ -212,9 +213,11 @@ export interface UiState extends OpenViews {
   readonly hovered: ReplicaId | undefined;
   /** The message under the pointer, which the stage and the space-time diagram both highlight. */
   readonly hoveredMessage: number | undefined;
-  readonly panel: PanelName | "partition";
-  /** What the side panel returns to when the partition form closes. */
-  readonly beforePartition: { readonly panel: PanelName; readonly sheetOpen: boolean };
+  readonly panel: PanelName | "partition" | "inspector";
+  /** What the inspector shows while it is the open panel. */
+  readonly inspected: InspectionTarget | undefined;
+  /** What the side panel returns to when the partition form or the inspector closes. */
+  readonly coveredPanel: { readonly panel: PanelName; readonly sheetOpen: boolean };
   /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
   readonly drillLink: string | undefined;
   /** The run that the drill's latest run replaced, in case it drops out of the limited undo history. */
@@ -324,7 +327,8 @@ export const INITIAL_UI_STATE: UiState = {
   hovered: undefined,
   hoveredMessage: undefined,
   panel: "search",
-  beforePartition: { panel: "search", sheetOpen: false },
+  inspected: undefined,
+  coveredPanel: { panel: "search", sheetOpen: false },
   ...withViews([]),
   drillLink: undefined,
   runBeforeDrill: undefined,

@@ -7,6 +7,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/events/chronicle.ts";
 import { setShownNames } from "../names/shownNames.ts";
+import { selectLastingPanel } from "./faults/partitionPanel.ts";
 import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
 import { listOpenViews, withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
@@ -124,6 +125,7 @@ function withShard(state: ViewState, shard: number | undefined): ViewState {
     mapReplica: undefined,
     mapPair: undefined,
     ...NO_SELECTION,
+    ...(state.panel === "inspector" && selectLastingPanel(state)),
   };
 }
 

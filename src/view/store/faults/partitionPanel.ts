@@ -5,8 +5,8 @@ export function isPartitionPanelOpen({ panel, sheetOpen }: UiState): boolean {
   return sheetOpen && panel === "partition";
 }
 
-/** The side panel's state without the partition form. */
-export function selectLastingPanel({ panel, sheetOpen, beforePartition }: UiState): UiState["beforePartition"] {
-  if (panel !== "partition") return { panel, sheetOpen };
-  return { panel: beforePartition.panel, sheetOpen: sheetOpen && beforePartition.sheetOpen };
+/** The side panel's state without the partition form and the inspector. */
+export function selectLastingPanel({ panel, sheetOpen, coveredPanel }: UiState): UiState["coveredPanel"] {
+  if (panel !== "partition" && panel !== "inspector") return { panel, sheetOpen };
+  return { panel: coveredPanel.panel, sheetOpen: sheetOpen && coveredPanel.sheetOpen };
 }

@@ -6,10 +6,10 @@
 
 import { type Address, CONTROLLER, isClient, type ReplicaId } from "../../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
-import { type Box, contains, type Point } from "../../../layout/geometry.ts";
+import type { Box, Point } from "../../../layout/geometry.ts";
 import { type LinkLayout, labelBox, selectReadableRates } from "../../../layout/network/linkLabels.ts";
 import { createSolidLinkTest, type LinkState, linkLabel, linkState } from "../../../layout/network/linkState.ts";
-import { isInFlight, locateMessage } from "../../../layout/network/messagePositions.ts";
+import { isInFlight } from "../../../layout/network/messagePositions.ts";
 import type { ReplicaDrag } from "../../../layout/network/replicaDistances.ts";
 import { TrafficEstimator } from "../../../layout/network/trafficEstimator.ts";
 import { SMALL_CLUSTER_SIZE } from "../../../layout/stage/layoutCandidates.ts";
@@ -31,16 +31,15 @@ import { shownName } from "../../../names/shownNames.ts";
 import type { StoryTrace } from "../../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../../store/membership/membershipView.ts";
 import type { Withheld } from "../../../store/search/indexState.ts";
-import type { Selection } from "../../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
 import type { ControllerAlias } from "./controllerText.ts";
 import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
-import type { FollowingFeature, FollowingLayer } from "./followingFeature.ts";
+import type { FollowingLayer } from "./followingFeature.ts";
 import { createLinkFigure } from "./linkFigure.ts";
 import { listMachineFaults } from "./machineFaults.ts";
-import { MessageCanvas } from "./messageCanvas.ts";
+import { MessageFigure, type MessageUiState } from "./messageFigure.ts";
 import type { Palette } from "./palette.ts";
 import type { createPartitionFigure } from "./partitionFigure.ts";
 import type { createQuorumArcFigure } from "./quorumArcFigure.ts";
@@ -48,14 +47,10 @@ import type { createRegionFigure } from "./regionFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { findLiveLeader } from "./replicaViewModel.ts";
 import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
-import { stageHues } from "./termHues.ts";
 
 /** UI state that affects the stage but is not part of the run. */
-export interface StageUiState {
-  readonly selection: Selection | undefined;
+export interface StageUiState extends MessageUiState {
   readonly hovered: ReplicaId | undefined;
-  /** Id of the message under the pointer, in this or another picture. */
-  readonly message: number | undefined;
   readonly focusStops: TabStops;
   /** Keys of the links that the partition line being drawn would block. */
   readonly threatened: ReadonlySet<string>;
@@ -70,8 +65,6 @@ export interface StageUiState {
   readonly pull?: ReplicaDrag | undefined;
   /** What the index indicators must not reveal. */
   readonly withheld?: Withheld;
-  /** Defined while the stage shows a followed item. */
-  readonly following?: FollowingFeature | undefined;
 }
 
 /** The roving tab stop of each group: a replica id, a link key and a client id. */
@@ -99,25 +92,20 @@ export class ClusterFigure {
   readonly #surface: HTMLElement;
   readonly #svg: SVGSVGElement;
   readonly #nodes: HTMLElement;
-  readonly #canvas: HTMLCanvasElement;
   readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
   readonly #wall: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #healed: ReturnType<typeof createPartitionFigure> | undefined;
-  readonly #flights: MessageCanvas;
+  readonly #messages: MessageFigure;
   readonly #traffic = new TrafficEstimator();
   readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
   readonly #clients: FigureSet<ClientLayout, ReturnType<typeof createClientFigure>>;
   readonly #replicas: ReplicaFigures;
   readonly #changing: typeof LAZY_STAGE_FEATURES | undefined;
   readonly #movement: InstanceType<typeof LAZY_STAGE_FEATURES.RingMovement> | undefined;
-  /** Id of the message that has a ring. */
-  #chosen: number | undefined;
   #projector: { readonly key: string; readonly growth: number } | undefined;
   #followed: FollowingLayer | undefined;
-  /** The boxes of the labelled messages, by message id. */
-  #messageLabels: ReadonlyMap<number, Box> | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   readonly #labelledLinks = new Set<string>();
@@ -133,13 +121,12 @@ export class ClusterFigure {
     const svg = appendSvg(surface, "svg", "stage-drawing");
     const nodes = appendHtml(surface, "div", "stage-nodes");
     const group = (label: string) => appendHtml(nodes, "div", "", { role: "group", "aria-label": label });
-    // The SVG elements of links and regions already have accessible names.
+    // The SVG elements of links already have accessible names.
     const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
     this.#surface = surface;
     this.#svg = svg;
     this.#nodes = nodes;
-    this.#canvas = canvas;
-    this.#regions = changing?.createRegionFigure(svg, labels);
+    this.#regions = changing?.createRegionFigure(svg, nodes);
     this.#controller = changing?.createControllerFigure(svg, labels, nodes);
     this.#wait = changing?.createQuorumArcFigure(svg);
     const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
@@ -158,7 +145,7 @@ export class ClusterFigure {
     this.#replicas = new ReplicaFigures(replicas, changing);
     this.#changing = changing;
     this.#movement = changing && new changing.RingMovement(surface, replicas, [svg, labels, canvas]);
-    this.#flights = new MessageCanvas(canvas);
+    this.#messages = new MessageFigure(svg, nodes, canvas);
   }
 
   /** The layout of the last frame that was drawn. */
@@ -178,20 +165,7 @@ export class ClusterFigure {
 
   /** The message nearest to `at`, within `reach` CSS pixels. Undefined while links show numbers instead of messages. */
   flightAt(frame: Frame, at: Point, reach: number): MessageFrame | undefined {
-    const layout = this.#layout;
-    if (layout === undefined || (frame.playing && this.#traffic.tooQuick)) return undefined;
-    let nearest: MessageFrame | undefined;
-    let least = reach;
-    for (const flight of frame.flights) {
-      const path = isInFlight(flight, frame.virtualNow) ? layout.pathBetween(flight.from, flight.to) : undefined;
-      const label = this.#messageLabels?.get(flight.id);
-      if (label && contains(label, at)) return (flight.lostAt ?? Infinity) > frame.virtualNow ? flight : undefined;
-      if (path === undefined || label) continue;
-      const place = locateMessage(path, flight, frame.virtualNow);
-      const distance = Math.hypot(place.x - at.x, place.y - at.y);
-      if (distance <= least) [nearest, least] = [flight, distance];
-    }
-    return nearest;
+    return frame.playing && this.#traffic.tooQuick ? undefined : this.#messages.findAt(frame, at, reach);
   }
 
   draw(whole: Frame, view: StageView, interest: StageUiState): void {
@@ -207,9 +181,8 @@ export class ClusterFigure {
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
     this.#followed?.drawCopies(frame);
     this.#movement?.start();
-    const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
-    this.#chosen = interest.message ?? selected;
-    this.#drawMessages(frame, layout, view);
+    this.#messages.prepare(frame, layout, interest);
+    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick });
   }
 
   /** Draws the messages of a frame in the layout of the last `draw`, without touching any other element. */
@@ -218,15 +191,7 @@ export class ClusterFigure {
     const frame = withCurrentMembers(whole);
     // Key frames alone would miss most short messages, and make the links' rates noisy.
     this.#observe(frame, view.realNow);
-    this.#drawMessages(frame, this.#layout, view);
-  }
-
-  #drawMessages(frame: Frame, layout: StageLayout, view: StageView): void {
-    const tooQuick = frame.playing && this.#traffic.tooQuick;
-    const labels = this.#followed?.drawMessages(frame, this.#linkLabels, this.#chosen, tooQuick);
-    this.#messageLabels = labels;
-    const rest = labels?.size ? { ...frame, flights: frame.flights.filter(({ id }) => !labels.has(id)) } : frame;
-    this.#flights.draw(rest, layout, { ...view, tooQuick, hues: stageHues(frame), chosen: this.#chosen });
+    this.#messages.draw(frame, this.#linkLabels, { ...view, tooQuick: frame.playing && this.#traffic.tooQuick });
   }
 
   /** CSS pixels for each stage unit. Only a presented stage grows more than the rest of the page. */
@@ -285,8 +250,7 @@ export class ClusterFigure {
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout));
     this.#followed?.remove();
-    this.#followed = interest.following?.createLayer(this.#svg, this.#nodes, layout);
-    writeAttribute(this.#canvas, "data-dimmed", this.#followed && "");
+    this.#followed = interest.following?.createLayer(this.#nodes, layout);
     this.#regions?.draw(layout.regions);
     this.#wall?.draw(layout.wall);
     this.#healed?.draw(layout.healed);

@@ -1,7 +1,6 @@
 /** What the stage needs in order to show a followed item. `../following` implements it, and is loaded lazily. */
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClientFrame, Frame } from "../../../../model/protocol/frame.ts";
-import type { Box } from "../../../layout/geometry.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { DisplayVariant, StageScope } from "../../../layout/stage/stageSizes.ts";
 import type { ClientSummary } from "./clientFigure.ts";
@@ -9,19 +8,12 @@ import type { ClientSummary } from "./clientFigure.ts";
 /** The labels in one layout. */
 export interface FollowingLayer {
   readonly drawCopies: (frame: Frame) => void;
-  /** Returns the boxes of the labelled messages, by message id. */
-  readonly drawMessages: (
-    frame: Frame,
-    linkLabels: readonly Box[],
-    chosen: number | undefined,
-    tooQuick: boolean,
-  ) => ReadonlyMap<number, Box>;
   readonly remove: () => void;
 }
 
 export interface FollowingFeature {
   readonly listVariants: (scope: StageScope, hasLeader: boolean) => readonly DisplayVariant[];
-  readonly createLayer: (svg: Element, nodes: Element, layout: StageLayout) => FollowingLayer;
+  readonly createLayer: (nodes: Element, layout: StageLayout) => FollowingLayer;
   readonly describeReplica: (frame: Frame, replicaId: ReplicaId) => string | undefined;
   readonly summariseClient: (frame: Frame, client: ClientFrame) => ClientSummary;
 }

@@ -28,7 +28,7 @@ export interface MessageArea extends Pick<StageLayout, "size" | "isCrowd" | "lin
   readonly sizes: Pick<StageSizes, "isTerse" | "messageScale">;
 }
 
-interface DrawOptions {
+export interface DrawOptions {
   readonly palette: Palette;
   /** The colours of the terms. Absent: the usual ones. */
   readonly hues?: TermHues;
@@ -38,6 +38,8 @@ interface DrawOptions {
   readonly isStill: boolean;
   /** Id of the selected message, which gets a ring. */
   readonly chosen: number | undefined;
+  /** The messages, by id, that a label stands in for. */
+  readonly labelled?: ReadonlyMap<number, unknown> | undefined;
   /** Pixels of the screen for each CSS pixel, including the zoom. */
   readonly resolution: number;
 }
@@ -93,14 +95,15 @@ export class MessageCanvas {
     if (frame.runId !== this.#runId) this.#bursts.clear();
     if (frame.runId !== this.#runId || options.palette !== this.#palette) this.#painting = undefined;
     this.#runId = frame.runId;
-    const { tooQuick, palette, resolution, chosen } = options;
+    const { tooQuick, palette, resolution, chosen, labelled } = options;
     const resized = fitCanvas(this.#canvas, layout.size, resolution);
     if (palette !== this.#palette) this.#drawn = "";
     this.#palette = palette;
     this.#hues = options.hues ?? defaultTermHue;
     const moved = this.#moveBursts(frame, layout);
-    const flights = tooQuick ? [] : frame.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
-    this.#collectBursts(frame, layout, options);
+    const rest = labelled?.size ? { ...frame, flights: frame.flights.filter(({ id }) => !labelled.has(id)) } : frame;
+    const flights = tooQuick ? [] : rest.flights.filter((flight) => isInFlight(flight, frame.virtualNow));
+    this.#collectBursts(rest, layout, options);
     const isEmpty = flights.length === 0 && this.#bursts.size === 0;
     const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
     if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn && this.#painting?.layout === layout))

@@ -1,4 +1,4 @@
-/** A message that concerns the followed item: a pill with an arrow, and a line along its route. */
+/** A labelled message: a pill with an arrow, and a line along its route. */
 import type { MessageFrame } from "../../../../model/protocol/frame.ts";
 import { findLabelTrack, placeOnTrack } from "../../../layout/following/messageLabelPlacement.ts";
 import { type Box, boxCentredAt, direction, rayToEdge } from "../../../layout/geometry.ts";

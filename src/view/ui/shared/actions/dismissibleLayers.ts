@@ -2,13 +2,16 @@
 
 import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { isWatchingDrillRun, showDrill } from "../../../controllers/drillNavigation.ts";
+import { closeInspector } from "../../../controllers/inspector.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
 import { returnToLive } from "../../../controllers/showViolation.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
+import { selectInspected } from "../../../store/inspection/inspectorPanel.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
+import { isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
 import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { isShardView } from "../../../store/shards/shardSelection.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
@@ -40,9 +43,9 @@ const MODAL_LAYERS: readonly Layer[] = [
   { isOpen: ({ dialog }) => dialog !== undefined, close: ({ store }) => store.getState().closeDialog() },
 ];
 
-/** During a presentation, Escape closes no notices, because they disappear by themselves. */
+/** In a presented lesson or puzzle, Escape closes no notices, because they disappear by themselves. */
 const NOTICE_LAYER: Layer = {
-  isOpen: ({ notice, presents }) => notice !== undefined && !presents,
+  isOpen: (state) => state.notice !== undefined && (!state.presents || isScreenEnlarged(state)),
   close: ({ store }) => store.getState().dismissNotice(),
   isSubtle: true,
 };
@@ -77,6 +80,7 @@ const ORDERED_LAYERS: readonly Layer[] = [
       return listUserViews(state).some(isShardView) ? state.closeView() : state.showShard(undefined);
     },
   },
+  { isOpen: (state) => selectInspected(state) !== undefined, close: ({ store }) => closeInspector(store) },
   { isOpen: isPartitionPanelOpen, close: ({ store }) => closePartitionPanel(store) },
   { isOpen: (state) => selectLastingPanel(state).sheetOpen, close: ({ store }) => store.getState().closePanel() },
   { isOpen: ({ footOpen }) => footOpen, close: ({ store }) => store.setState({ footOpen: false }) },

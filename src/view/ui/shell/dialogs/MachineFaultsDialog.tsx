@@ -123,7 +123,7 @@ export function MachineFaultsDialog({ replicaId }: { readonly replicaId: Replica
   if (replica === undefined) return null;
   return (
     <DialogFrame
-      title={`Inspect ${shownName(replicaId)}`}
+      title={`Faults of ${shownName(replicaId)}`}
       description={`These faults affect ${isSharded ? "this replica’s machine" : "only this replica"} and apply immediately. All except a pause survive a restart.`}
     >
       <ProcessFaults replica={replica} />

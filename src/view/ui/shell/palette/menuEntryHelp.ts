@@ -20,6 +20,7 @@ export const MENU_ENTRY_HELP: Readonly<Record<string, EntryHelp>> = {
   promote: ["Make it leader, even if it lacks writes", ["split brain", "failover"]],
   transfer: ["Make it leader without waiting for a timeout", ["leadership", "hand over"]],
   membership: ["Change the cluster’s membership", ["membership", "reconfiguration"]],
+  inspect: ["Show its state and its data", ["votedFor", "matchIndex", "nextIndex"]],
   machine: ["Set its process, clock and disk faults", []],
   add: ["Grow the cluster", ["node", "server", "membership", "learner"]],
   restartAll: ["Restart the cluster in stages", ["upgrade", "deploy"]],

@@ -16,7 +16,7 @@ export default function PartitionPanel(): ReactNode {
     focus();
     // Asking for the form while it is open brings the focus back to it.
     return store.subscribe((now, before) => {
-      if (now.beforePartition !== before.beforePartition) focus();
+      if (now.coveredPanel !== before.coveredPanel) focus();
     });
   }, [store]);
   return (

@@ -1,8 +1,8 @@
 /** The frame of the panels, which is left of the picture or, on a phone, below it. */
-import { ChevronDown, Maximize2, Minimize2, X } from "lucide-react";
+import { ArrowLeft, ChevronDown, Maximize2, Minimize2, X } from "lucide-react";
 import { type ComponentType, type FocusEvent, type ReactNode, useLayoutEffect, useRef, useState } from "react";
-import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
+import { selectInspected } from "../../../store/inspection/inspectorPanel.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { PanelName } from "../../../store/uiState.ts";
 import { ErrorBoundary } from "../../shared/controls/ErrorBoundary.tsx";
@@ -15,6 +15,7 @@ import "./panels.css";
 const SearchPanel = lazyComponent("The search", () => import("./search/SearchPanel.tsx"));
 const WritePanel = lazyComponent("The write form", () => import("./write/WritePanel.tsx"));
 const PartitionPanel = lazyComponent("The partition form", () => import("./PartitionPanel.tsx"));
+const InspectorPanel = lazyComponent("The inspector", () => import("./inspector/InspectorPanel.tsx"));
 const PanelMenu = lazyPopup("The list of panels", () => import("./PanelMenu.tsx"));
 
 const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body: ComponentType }>> = {
@@ -33,8 +34,11 @@ export function SidePanel(): ReactNode {
   const { title, Body } =
     PANELS[useView((state) => (isShardOverview(state) ? "search" : selectLastingPanel(state).panel))];
   const isPartition = useView(isPartitionPanelOpen);
+  const inspected = useView(selectInspected);
+  const isCovered = isPartition || inspected !== undefined;
   const isOpen = useView((state) => state.sheetOpen);
-  const close = (): void => (isPartition ? closePartitionPanel(store) : store.getState().closePanel());
+  const returnsToPanel = useView(({ coveredPanel }) => coveredPanel.sheetOpen) && inspected !== undefined;
+  const close = (): void => (isCovered ? store.setState(selectLastingPanel) : store.getState().closePanel());
   const [isEnlarged, setEnlarged] = useState(false);
   if (isEnlarged && !isOpen) setEnlarged(false);
   const side = useRef<HTMLElement>(null);
@@ -43,10 +47,10 @@ export function SidePanel(): ReactNode {
   const onFocus = ({ relatedTarget }: FocusEvent): void => {
     if (relatedTarget !== null && side.current?.contains(relatedTarget) === false) opener.current = relatedTarget;
   };
-  const wasPartition = useRef(false);
+  const wasCovered = useRef(false);
   useLayoutEffect(() => {
-    const hasClosed = !isOpen || (wasPartition.current && !isPartition);
-    wasPartition.current = isPartition;
+    const hasClosed = !isOpen || (wasCovered.current && !isCovered);
+    wasCovered.current = isCovered;
     if (!hasClosed) return;
     const { current: from } = opener;
     if (!isOpen) opener.current = null;
@@ -54,7 +58,7 @@ export function SidePanel(): ReactNode {
     if (activeElement !== body && side.current?.contains(activeElement) !== true) return;
     if (from instanceof HTMLElement || from instanceof SVGElement) from.focus({ preventScroll: true });
     if (isOpen && document.activeElement === body) side.current?.querySelector("button")?.focus();
-  }, [isOpen, isPartition]);
+  }, [isOpen, isCovered]);
   const content = (
     <ErrorBoundary name="This panel">
       <Body />
@@ -67,31 +71,36 @@ export function SidePanel(): ReactNode {
       id="side"
       className="app-side"
       hidden={!isOpen}
-      data-writes={isOpen && Body === WritePanel && !isPartition ? "" : undefined}
+      data-stepping={inspected || (isOpen && Body === WritePanel && !isPartition) ? "" : undefined}
       data-enlarged={isEnlarged ? "" : undefined}
-      aria-label={isPartition ? "Partition the network" : `${title} panel`}
+      aria-label={isPartition ? "Partition the network" : inspected ? "Inspector" : `${title} panel`}
     >
-      <IconButton className="panel-close" name="Close the panel" Icon={X} onClick={close} />
+      <IconButton
+        className="panel-close"
+        name={returnsToPanel ? `Back to ${title}` : "Close the panel"}
+        Icon={returnsToPanel ? ArrowLeft : X}
+        onClick={close}
+      />
       <IconButton
         className="panel-enlarge"
         name={isEnlarged ? "Shrink the panel" : "Enlarge the panel"}
         Icon={isEnlarged ? Minimize2 : Maximize2}
         onClick={() => setEnlarged(!isEnlarged)}
       />
-      {isPartition ? (
+      {isCovered ? (
         <ErrorBoundary name="This panel">
-          <PartitionPanel />
+          {inspected ? <InspectorPanel target={inspected} /> : <PartitionPanel />}
         </ErrorBoundary>
       ) : null}
       {/* The other panels stay mounted while closed, so that a form keeps what the user has typed. */}
       {Body === SearchPanel ? (
-        isOpen && !isPartition && content
+        isOpen && !isCovered && content
       ) : Body === WritePanel ? (
-        <div className="panel-content" hidden={isPartition}>
+        <div className="panel-content" hidden={isCovered}>
           {content}
         </div>
       ) : (
-        <div className="panel-content" hidden={isPartition}>
+        <div className="panel-content" hidden={isCovered}>
           <div className="panel-title row fixed line-below">
             <h2 className="only-read">{title}</h2>
             <PopupButton className="large" kind="quiet" name={`${title}: switch panel`} opens="menu" popup={PanelMenu}>

@@ -3,8 +3,9 @@
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { getInSyncStatus } from "../../../../model/protocol/controller/inSyncStatus.ts";
 import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
-import type { FollowerStatus, Role } from "../../../../model/protocol/replication/step.ts";
+import type { Role } from "../../../../model/protocol/replication/step.ts";
 import { shownName } from "../../../names/shownNames.ts";
+import { findNextIndex } from "../../../store/replication/nextIndex.ts";
 import { stableTermHues } from "../../drawing/figures/termHues.ts";
 
 /** As many as fit on a phone. */
@@ -95,14 +96,6 @@ function findNote(
   if (isRejecting && status.role === "follower") return "rejects";
   const inSync = controller && getInSyncStatus(id, controller.assignment, config.cluster);
   return inSync === "in sync" ? undefined : inSync;
-}
-
-/**
- * `nextIndex` as Figure 2 of the paper defines it: only a reply moves it. Once the logs match, the simulated leader
- * pipelines, so its own counter also includes entries that are in flight or lost.
- */
-function findNextIndex({ state, matchIndex, nextIndex }: FollowerStatus): number {
-  return state === "replicate" ? matchIndex + 1 : nextIndex;
 }
 
 function findTerm(ranges: readonly TermRange[], index: number): number | undefined {

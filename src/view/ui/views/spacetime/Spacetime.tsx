@@ -183,7 +183,7 @@ function choose(services: AppServices, diagram: SpacetimeStore, pointed: Diagram
   }
   const { id: flight, from, to, sentAt } = pointed.arrow.message;
   select(services, diagram, { kind: "message", at: sentAt, flight });
-  services.store.getState().select({ kind: "message", flight, from, to });
+  services.store.getState().select({ kind: "message", flight, from, to, sentAt });
 }
 
 /** Scrolls the event being explained into view, or else the selection with which the diagram opens. */

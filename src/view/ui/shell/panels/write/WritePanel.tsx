@@ -18,6 +18,7 @@ import { RequestControls } from "./RequestControls.tsx";
 import { RunSwitches } from "./RunSwitches.tsx";
 import { useChosenItem } from "./useChosenItem.ts";
 import { useItems } from "./useItems.ts";
+import "../../../views/parts/itemSteps/steppingPanel.css";
 import "./writePanel.css";
 
 const ITEM_KINDS = {
@@ -120,8 +121,8 @@ export default function WritePanel(): ReactNode {
     <>
       <h2 className="only-read">Write</h2>
       <DatasetPanel key={isImportedDataset(dataset) ? dataset.digest : dataset} dataset={dataset} />
-      <div className="write-steps panel-body fixed line-above pad-y-2">
-        <StepControls />
+      <div className="panel-steps panel-body fixed line-above pad-y-2">
+        <StepControls subject="item" />
       </div>
     </>
   );

@@ -1,6 +1,7 @@
 /**
  * Keyboard and pointer input for the stage. Replicas, links, clients and the controller are one tab stop each, and
- * arrow keys move within a group. Enter, Space, a click or a right-click opens the action menu.
+ * arrow keys move within a group. Enter, Space, a click or a right-click opens the action menu. A click on a message
+ * inspects it.
  */
 import { present } from "../../../../../base/assert.ts";
 import {
@@ -12,14 +13,17 @@ import {
   type ReplicaId,
   replicaId,
 } from "../../../../../base/ids.ts";
+import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
 import type { Selection } from "../../../../store/viewStore.ts";
 
 /** Replicas and clients are HTML. Links are SVG. */
 type FigureElement = HTMLElement | SVGElement;
 
-/** The element or message whose menu the user opened. */
+export type FigureSelection = Exclude<Selection, { kind: "message" }>;
+
+/** The element whose menu the user opened. */
 export interface FigureTarget {
-  readonly selection: Selection;
+  readonly selection: FigureSelection;
   readonly element: FigureElement;
   /** Position of the pointer on the page, in CSS pixels; undefined when the keyboard was used. */
   readonly at: { readonly x: number; readonly y: number } | undefined;
@@ -27,22 +31,23 @@ export interface FigureTarget {
 
 interface FigureInputOptions {
   readonly onOpen: (target: FigureTarget) => void;
+  readonly onInspect: (message: InspectionTarget) => void;
   /** Called with the figure that has got the focus, and with undefined when no figure has it any more. */
   readonly onFocus: (selection: Selection | undefined) => void;
   readonly onHover: (replica: ReplicaId | undefined) => void;
   /** Returns the message at a position on the page, in CSS pixels. */
-  readonly messageAt: (x: number, y: number) => Selection | undefined;
+  readonly messageAt: (x: number, y: number) => InspectionTarget | undefined;
   readonly signal: AbortSignal;
 }
 
 /** The figures that cover an area, unlike links. */
-export const WHOLE_FIGURES = ".stage-replica, .stage-client, .stage-controller";
+export const WHOLE_FIGURES = ".stage-replica, .stage-client, .stage-controller, .stage-region-title";
 const FIGURES = `${WHOLE_FIGURES}, .stage-link`;
 
 /** Handles keyboard and pointer for the figures on `surface`, until `signal` aborts. */
 export function attachFigureInput(
   surface: HTMLElement,
-  { onOpen, onFocus, onHover, messageAt, signal }: FigureInputOptions,
+  { onOpen, onInspect, onFocus, onHover, messageAt, signal }: FigureInputOptions,
 ): void {
   /** The message under the pointer. Messages are above links and the empty stage, but below replicas and clients. */
   const messageOf = (event: MouseEvent) =>
@@ -54,7 +59,7 @@ export function attachFigureInput(
     event.preventDefault();
     element?.focus({ preventScroll: true });
     const at = { x: event.clientX, y: event.clientY };
-    if (message !== undefined) onOpen({ selection: message, element: element ?? surface, at });
+    if (message !== undefined) onInspect(message);
     else if (element !== undefined) onOpen({ selection: selectionOf(element), element, at });
   };
   const press = (event: KeyboardEvent) => {
@@ -98,9 +103,10 @@ function replicaOf(element: FigureElement | undefined): ReplicaId | undefined {
   return id === null || id === undefined ? undefined : replicaId(Number(id));
 }
 
-/** The replica, link, client or controller that belongs to an element of the stage. */
-function selectionOf(element: FigureElement): Selection {
+/** The replica, link, client, region or controller that belongs to an element of the stage. */
+function selectionOf(element: FigureElement): FigureSelection {
   if (element.matches(".stage-controller")) return { kind: "controller" };
+  if (element.dataset.region !== undefined) return { kind: "region", name: element.dataset.region };
   const replica = replicaOf(element);
   if (replica !== undefined) return { kind: "replica", replicaId: replica };
   const client = element.getAttribute("data-client");

@@ -5,6 +5,7 @@
 
 import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
+import { hasLessonText } from "../../../../store/lessons/lessonText.ts";
 import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import "./stage.css";
 import "./figures.css";
@@ -12,7 +13,7 @@ import "./nodes.css";
 import "./peers.css";
 import "./controller.css";
 import "./tags.css";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { plural } from "../../../../../base/formatText.ts";
 import { getCompareBlockedReason, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";
@@ -37,15 +38,13 @@ const ConflictTag = lazyComponent("The conflict marker", () => import("./Conflic
 
 export function Stage() {
   const services = useServices();
-  const { store, session } = services;
+  const { store } = services;
   const [target, setTarget] = useState<FigureTarget>();
   const [isOpen, setOpen] = useState(false);
-  /** True if opening a message's menu paused playback, which must resume when the menu closes. */
-  const goesOn = useRef(false);
   const replicaCount = useView((state) => filterVoters(state.replicas).length);
   const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
   const showsMarks = useView((state) => state.showsMarks);
-  const presents = useView((state) => state.presents);
+  const presentsLesson = useView((state) => state.presents && hasLessonText(state));
   const isWatched = useView(isPreviewShown);
   // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
   const hasConflict = useView(
@@ -59,27 +58,15 @@ export function Stage() {
       const state = store.getState();
       const { selection, element } = figure;
       if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
-      // Menus act on the real run, so close any what-if preview. A preview's messages do not exist in the real run.
+      // Menus act on the real run, so close any what-if preview.
       resetWhatIfValues(services);
-      if (selection.kind === "message" && state.preview !== undefined) return;
-      // Pause, or the message would arrive before the user chose an action.
-      if (selection.kind === "message" && state.playing) {
-        goesOn.current = true;
-        void session.pause();
-      }
       state.select(selection);
       setTarget(figure);
       setOpen(true);
     },
-    [services, store, session],
+    [services, store],
   );
-  const close = useCallback(() => {
-    setOpen(false);
-    const { selection, select } = store.getState();
-    if (selection?.kind === "message") select(undefined);
-    if (goesOn.current) void session.play();
-    goesOn.current = false;
-  }, [store, session]);
+  const close = useCallback(() => setOpen(false), []);
   useEffect(() => {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
@@ -107,8 +94,8 @@ export function Stage() {
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presents && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsMarks} /> : null}
-      {showsMarks && !presents ? <Legend tooQuick={tooQuick} /> : null}
+      {presentsLesson && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsMarks} /> : null}
+      {showsMarks && !presentsLesson ? <Legend tooQuick={tooQuick} /> : null}
     </>
   );
 }

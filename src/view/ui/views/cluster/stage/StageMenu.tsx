@@ -1,33 +1,33 @@
-/** The menu of actions for a replica, a link, a message, a client or the controller. */
+/** The menu of actions for a replica, a link, a client, a region or the controller. */
 
 import { Menu } from "@base-ui/react/menu";
-import { useMemo } from "react";
+import { useId, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import type { ReplicaSummary, Selection, ViewState } from "../../../../store/viewStore.ts";
+import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
 import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
 import { FocusFirstMenuItem } from "../../../shared/controls/FocusFirstMenuItem.tsx";
 import { MenuItemLabel } from "../../../shared/controls/MenuItemLabel.tsx";
 import { Submenu } from "../../../shared/controls/Submenu.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
-import type { FigureTarget } from "../gestures/figureInput.ts";
+import type { FigureSelection, FigureTarget } from "../gestures/figureInput.ts";
 import { buildControllerMenu } from "./controllerMenu.ts";
 import { buildClientMenu, buildLinkMenu } from "./linkMenu.ts";
 import type { MenuEntry, MenuGroup } from "./menuEntry.ts";
-import { buildMessageMenu } from "./messageMenu.ts";
+import { buildRegionMenu, describeRegion } from "./regionMenu.ts";
 import { buildReplicaMenu } from "./replicaMenu.ts";
 
 /** The menu entries for the selected element. `frame` is the frame in which it was selected. */
-function menuFor(selection: Selection, state: ViewState, frame: Frame | undefined): readonly MenuGroup[] {
+function menuFor(selection: FigureSelection, state: ViewState, frame: Frame | undefined): readonly MenuGroup[] {
   switch (selection.kind) {
     case "replica":
       return buildReplicaMenu(selection.replicaId, state, frame);
     case "link":
       return buildLinkMenu(selection.from, selection.to, state, frame);
-    case "message":
-      return buildMessageMenu(selection);
+    case "region":
+      return buildRegionMenu(selection.name, state);
     case "controller": {
       const replicas = state.replicas.map(({ replicaId }) => replicaId);
       return frame?.controller ? buildControllerMenu(frame.controller, state, replicas) : [];
@@ -38,14 +38,14 @@ function menuFor(selection: Selection, state: ViewState, frame: Frame | undefine
 }
 
 /** The name of the selected element, for the heading of the menu. */
-function selectionName(selection: Selection): string {
+function selectionName(selection: FigureSelection): string {
   switch (selection.kind) {
     case "replica":
       return shownName(selection.replicaId);
     case "link":
       return `${shownName(selection.from)} – ${shownName(selection.to)}`;
-    case "message":
-      return `the message ${shownName(selection.from)} → ${shownName(selection.to)}`;
+    case "region":
+      return selection.name;
     case "controller":
       return "the controller";
     case "client":
@@ -85,6 +85,7 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
   return (
     <MenuEntryList
       name={name}
+      description={selection.kind === "region" ? describeRegion(selection.name, store.getState()) : undefined}
       entries={entries}
       element={element}
       anchor={anchor}
@@ -98,6 +99,7 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
 interface EntryListProps extends Omit<StageMenuProps, "target"> {
   /** The name of the thing that the entries affect. */
   readonly name: string;
+  readonly description?: string | undefined;
   readonly entries: readonly MenuGroup[];
   /** The element that opened the menu, and gets the focus back afterwards. */
   readonly element: HTMLElement | SVGElement;
@@ -107,7 +109,17 @@ interface EntryListProps extends Omit<StageMenuProps, "target"> {
 }
 
 /** A list of menu entries in groups. */
-export function MenuEntryList({ name, entries, element, anchor: beside, isByKey, isOpen, onClose }: EntryListProps) {
+export function MenuEntryList({
+  name,
+  description,
+  entries,
+  element,
+  anchor: beside,
+  isByKey,
+  isOpen,
+  onClose,
+}: EntryListProps) {
+  const descriptionId = useId();
   const isPhone = useMediaQuery(NARROW_VIEWPORT);
   const anchor = isPhone ? PAGE_BOTTOM_ANCHOR : beside;
   return (
@@ -124,6 +136,7 @@ export function MenuEntryList({ name, entries, element, anchor: beside, isByKey,
           <Menu.Popup
             className="popup menu stage-menu"
             aria-label={`Actions for ${name}`}
+            aria-describedby={description && descriptionId}
             finalFocus={() => {
               element.focus({ preventScroll: true });
               return false;
@@ -133,6 +146,11 @@ export function MenuEntryList({ name, entries, element, anchor: beside, isByKey,
             <div className="bold pad-y-1 pad-x-3" aria-hidden="true">
               {name}
             </div>
+            {description === undefined ? null : (
+              <p id={descriptionId} className="stage-menu-description pad-y-1 pad-x-3 line-below" aria-hidden="true">
+                {description}
+              </p>
+            )}
             <Groups groups={entries} />
           </Menu.Popup>
         </Menu.Positioner>
@@ -188,11 +206,11 @@ function EntryItem({ entry: { name, note, unavailable, key, choices, perform } }
 const PAGE_BOTTOM_ANCHOR = { getBoundingClientRect: () => new DOMRect(0, innerHeight, innerWidth, 0) };
 
 /**
- * The position of the menu: beside the figure, or at the clicked point of a link or message (the middle when
+ * The position of the menu: beside the figure, or at the clicked point of a link (the middle when
  * it was selected with the keyboard).
  */
 function anchorOf({ selection, element, at }: FigureTarget) {
-  if (selection.kind !== "link" && selection.kind !== "message") return element;
+  if (selection.kind !== "link") return element;
   return {
     getBoundingClientRect: () => {
       const box = element.getBoundingClientRect();

@@ -1,26 +1,24 @@
-/**
- * Menu entries that drop, delay or duplicate a message: either the selected one or, since messages can be too fast to
- * click, the next one on a link.
- */
+/** A link's menu entries that inspect a message in flight, or that drop, delay or duplicate the next one. */
 
 import type { Address } from "../../../../../base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../base/units.ts";
 import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
 import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
+import { openInspector } from "../../../../controllers/inspector.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeDuration } from "../../../../store/format.ts";
-import type { Selection } from "../../../../store/viewStore.ts";
+import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
 import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
-import { createCommandAction, type MenuEntry, type MenuGroup } from "./menuEntry.ts";
+import { type MenuEntry, type MenuGroup, panelEntries } from "./menuEntry.ts";
 
-type MessageAction = Extract<Command, { kind: "message" }>["action"];
+export type MessageAction = Extract<Command, { kind: "message" }>["action"];
 
 /** Offered durations for delaying a message. */
-const DELAYS: readonly Micros[] = [millis(20), millis(100), seconds(1)];
+export const MESSAGE_DELAYS: readonly Micros[] = [millis(20), millis(100), seconds(1)];
 
 /** How long to wait for a message on the link before giving up with a notification. */
 const MAX_WAIT_FRAMES = 120;
@@ -40,18 +38,9 @@ function actionEntries(
   });
   return [
     entry("Drop", "drop", { kind: "drop" }),
-    ...DELAYS.map((by) => entry(`Delay by ${describeDuration(by)}`, `delay${by}`, { kind: "delay", by })),
+    ...MESSAGE_DELAYS.map((by) => entry(`Delay by ${describeDuration(by)}`, `delay${by}`, { kind: "delay", by })),
     entry("Duplicate", "duplicate", { kind: "duplicate" }),
   ];
-}
-
-function entriesForMessage(id: string, flight: number): MenuGroup {
-  return actionEntries(id, (action) => createCommandAction([{ kind: "message", flight, action }]));
-}
-
-/** The menu entries for a message that is on its way. */
-export function buildMessageMenu({ flight }: Extract<Selection, { kind: "message" }>): readonly MenuGroup[] {
-  return [entriesForMessage("message", flight)];
 }
 
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
@@ -76,18 +65,20 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
   const entries: MenuEntry[] = [];
   if (frame?.playing === true) {
     const perform = ({ session }: AppServices) => session.pause();
-    entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
+    entries.push(...panelEntries({ id: "pauseForMessage", name: "Pause to choose a message", perform }));
   } else if (frame !== undefined) {
     const flights = flightsBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
-    entries.push({
-      id: "messages",
-      name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
-      choices: flights.map((flight) => ({
-        id: `flight-${flight.id}`,
-        name: describeMessage(flight, frame.virtualNow),
-        choices: entriesForMessage(`flight-${flight.id}`, flight.id),
-      })),
-    });
+    entries.push(
+      ...panelEntries({
+        id: "messages",
+        name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
+        choices: flights.map((flight) => ({
+          id: `flight-${flight.id}`,
+          name: describeMessage(flight, frame.virtualNow),
+          perform: (services) => openInspector(services, identifyMessage(flight)),
+        })),
+      }),
+    );
   }
   for (const [from, to] of [
     [a, b],

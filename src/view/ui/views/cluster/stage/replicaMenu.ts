@@ -1,4 +1,4 @@
-/** A replica's menu: kill, isolate, slow down and search, with every other action under More. */
+/** A replica's menu: kill, isolate, slow down, inspect and search, with every other action under More. */
 
 import { CONTROLLER, type ReplicaId } from "../../../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
@@ -6,6 +6,7 @@ import { createKillCommand } from "../../../../../model/protocol/commands.ts";
 import type { ReplicaCommand } from "../../../../../model/protocol/faults/faultTable.ts";
 import { chooseSlowFactor } from "../../../../../model/protocol/faults/slowdown.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
+import { openInspector } from "../../../../controllers/inspector.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
 import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
 import { searchOnReplica } from "../../../../controllers/storefront.ts";
@@ -60,9 +61,9 @@ export function buildReplicaMenu(
   };
   const canWrite = replica.alive && isVotingMember(replica) && state.clients.length > 0;
   const inspecting: MenuEntry = {
-    id: "machine",
-    name: "Inspect…",
-    perform: ({ store }) => store.getState().openDialog({ kind: "machine", replicaId }),
+    id: "inspect",
+    name: "Inspect",
+    perform: (services) => openInspector(services, { kind: "replica", replicaId }),
   };
   const more = [
     ...submenuEntries("network", "Network", [...links, ...distanceMenuEntries(replicaId, state, frame)]),
@@ -74,7 +75,7 @@ export function buildReplicaMenu(
     // Isolating stays possible, because the replica may still reach its clients or the controller.
     ...(isIsolated ? isolating : healing),
     ...(canWrite ? [writing] : []),
-    inspecting,
+    faultFormEntry(replicaId),
     ...explainRollbackEntries(replicaId, state, frame),
   ];
   return [
@@ -83,13 +84,21 @@ export function buildReplicaMenu(
       ...(isIsolated ? healing : isolating),
       ...slowDownEntries(replica, state),
       ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),
-      ...panelEntries(looking),
+      ...panelEntries(inspecting, looking),
     ],
     submenuEntries("more", "More", more),
   ];
 }
 
-function killOrRestartEntry(replicaId: ReplicaId, replica: ReplicaSummary): MenuEntry {
+export function faultFormEntry(replicaId: ReplicaId): MenuEntry {
+  return {
+    id: "machine",
+    name: "Set faults…",
+    perform: ({ store }) => store.getState().openDialog({ kind: "machine", replicaId }),
+  };
+}
+
+export function killOrRestartEntry(replicaId: ReplicaId, replica: ReplicaSummary): MenuEntry {
   if (!replica.alive) return commandMenuEntry("restart", "Restart", { kind: "restart", replicaId });
   const killing = commandMenuEntry("kill", "Kill", createKillCommand(replicaId));
   return replica.role === "leader" ? { ...killing, key: "K" } : killing;

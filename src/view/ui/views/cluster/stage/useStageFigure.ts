@@ -6,15 +6,18 @@ import { lazyModule } from "../../../../../base/lazyModules.ts";
 import type { Preset } from "../../../../../data/databases/presets.ts";
 import { hasIndexOrRefresh } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
+import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { openInspector } from "../../../../controllers/inspector.ts";
 import { closePartitionPanel } from "../../../../controllers/partitionForm.ts";
 import { withUndrawnClients } from "../../../../layout/faults/partitionFromLine.ts";
-import { SMALL_CLUSTER_SIZE } from "../../../../layout/stage/layoutCandidates.ts";
 import { type StageLayout, undirectedLinkKey } from "../../../../layout/stage/stageLayout.ts";
 import { selectStory } from "../../../../narration/selectStory.ts";
+import { identifyMessage, selectInspected } from "../../../../store/inspection/inspectorPanel.ts";
 import { canAdvanceScene, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { hidesVerdict } from "../../../../store/lessons/lessonText.ts";
 import { selectWithheld } from "../../../../store/search/indexState.ts";
-import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
 import type { Selection } from "../../../../store/viewStore.ts";
 import {
   type ClusterFigure,
@@ -25,7 +28,7 @@ import {
 import type { FollowingFeature } from "../../../drawing/figures/followingFeature.ts";
 import { createPartitionPreview } from "../../../drawing/figures/partitionPreview.ts";
 import { LAZY_STAGE_FEATURES } from "../../../drawing/figures/ringTransition.ts";
-import { NARROW_VIEWPORT } from "../../../shared/browser/breakpoints.ts";
+import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import { retryWithBackoff } from "../../../shared/browser/retry.ts";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { useMatchingPreset } from "../../../shared/hooks/useMatchingPreset.ts";
@@ -34,6 +37,7 @@ import { attachPartitionDrag } from "../gestures/partitionDrag.ts";
 import { replayEarlyDrag } from "../gestures/replayEarlyDrag.ts";
 import { attachDistanceDrag } from "./distanceControls.ts";
 import { reserveLessonPlaces } from "./lessonPlaces.ts";
+import { offerPressToLesson } from "./lessonPress.ts";
 import { type StageElements, StagePainter } from "./stagePainter.ts";
 
 /** Largest distance in CSS pixels from the centre of a message at which a click selects it. */
@@ -49,10 +53,12 @@ const OBSERVED_STATE_KEYS = [
   "course",
   "sheetOpen",
   "panel",
+  "inspected",
 ] as const;
 
 /** The code for zooming, which is not part of the page's first load. */
 const zooming = lazyModule(() => import("../gestures/stageZoom.ts"));
+const labelling = lazyModule(() => import("../../../drawing/following/messageLabelLayer.ts"));
 const following = lazyModule(() => import("../../../drawing/following/followedItemLayer.ts"));
 
 /**
@@ -91,9 +97,8 @@ class StageController {
   readonly #services: AppServices;
   readonly #elements: StageElements;
   readonly #ending = new AbortController();
-  readonly #narrow = matchMedia(NARROW_VIEWPORT);
   #preset: Preset | undefined;
-  #followingLoad: Promise<void> | undefined;
+  readonly #requested = new Set<object>();
   #stops: TabStops | undefined;
   #threatened: ReadonlySet<string> = new Set();
   readonly #painter: StagePainter;
@@ -143,9 +148,10 @@ class StageController {
     this.#pullIn = attachDistanceDrag(this.#services, stage, () => this.#painter.draw());
     attachFigureInput(surface, {
       onOpen,
+      onInspect: (message) => this.#inspect(message),
       onFocus: (selection) => this.#focused(selection),
       onHover: (replica) => this.#services.store.getState().hover(replica),
-      messageAt: (x, y) => this.#messageAt(x, y),
+      messageAt: (x, y) => (isEmbedded() ? undefined : this.#messageAt(x, y)),
       signal,
     });
     attachPartitionDrag(stage, {
@@ -203,7 +209,7 @@ class StageController {
   }
 
   /** The message at a position on the page. A finger may be further away from it than a mouse. */
-  #messageAt(x: number, y: number): Selection | undefined {
+  #messageAt(x: number, y: number): InspectionTarget | undefined {
     const frame = this.#services.frames.latest;
     if (frame === undefined) return undefined;
     const box = this.#elements.surface.getBoundingClientRect();
@@ -211,7 +217,15 @@ class StageController {
     const reach = this.#painter.isTouch ? MESSAGE_HIT_RADIUS_PX.touch : MESSAGE_HIT_RADIUS_PX.mouse;
     const at = { x: (x - box.left) * scale, y: (y - box.top) * scale };
     const flight = this.figure.flightAt(frame, at, reach);
-    return flight === undefined ? undefined : { kind: "message", flight: flight.id, from: flight.from, to: flight.to };
+    return flight && identifyMessage(flight);
+  }
+
+  #inspect(message: InspectionTarget): void {
+    const services = this.#services;
+    if (offerPressToLesson(services, this.#elements.surface, undefined)) return;
+    // A preview's messages do not exist in the real run.
+    if (services.store.getState().preview === undefined) openInspector(services, message);
+    else resetWhatIfValues(services);
   }
 
   #focused(selection: Selection | undefined): void {
@@ -225,15 +239,22 @@ class StageController {
     this.#painter.draw();
   }
 
-  /** The code that draws the followed item, if the item is in the shown shard. The first call starts loading it. */
+  /** The code that draws the followed item, if the item is in the shown shard. */
   #getFollowing({ followed, sharded }: Frame): FollowingFeature | undefined {
     if (followed === undefined || (sharded !== undefined && followed.shard !== sharded.shown)) return undefined;
+    return this.#request(following)?.FOLLOWING_FEATURE;
+  }
+
+  /** The first call starts loading the module, and the stage is drawn again once it has loaded. */
+  #request<Module>(module: ReturnType<typeof lazyModule<Module>>): Module | undefined {
+    if (this.#requested.has(module)) return module.loaded;
+    this.#requested.add(module);
     const isWanted = (): boolean => !this.#ending.signal.aborted;
-    this.#followingLoad ??= retryWithBackoff(following.load, { isWanted }).then(
+    retryWithBackoff(module.load, { isWanted }).then(
       () => (isWanted() ? this.#painter.draw() : undefined),
       () => undefined,
     );
-    return following.loaded?.FOLLOWING_FEATURE;
+    return module.loaded;
   }
 
   #interestIn(frame: Frame): StageUiState {
@@ -245,9 +266,15 @@ class StageController {
     // While a question is open, nothing may hint at its answer.
     const isTold = progress === undefined || canAdvanceScene(progress);
     const preset = this.#preset;
-    const isCrowded = (this.#narrow.matches || state.presents) && state.replicas.length >= SMALL_CLUSTER_SIZE;
+    const followed = this.#getFollowing(frame);
+    const inspected = selectInspected(state);
+    const labelsTraffic = !frame.playing && frame.preview === undefined && !hidesVerdict(state) && !isEmbedded();
+    const hasLabels = frame.followed !== undefined || (labelsTraffic && frame.flights.length > 0);
     return {
-      selection,
+      selection: selection ?? inspected,
+      inspected,
+      labelsTraffic,
+      createLabelLayer: hasLabels ? this.#request(labelling)?.createMessageLabelLayer : undefined,
       hovered,
       message,
       focusStops: this.#stops,
@@ -258,9 +285,7 @@ class StageController {
         : undefined,
       pull: this.#pullIn?.(frame),
       scope: showsMarks ? "all" : state.presents ? "presented" : "plain",
-      // The search names its client, so a crowded stage leaves the space to the replicas. A lesson may point at a client.
-      hidesClients: isCrowded && progress === undefined && isSearchOpen(state) && !frame.followed?.operations.length,
-      following: this.#getFollowing(frame),
+      following: followed,
       readsLogs: !showsMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,

@@ -6,6 +6,7 @@ import type { UserCommand } from "../../../../../../src/model/protocol/commands.
 import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
 import { findPartitionPanel } from "../../../../../support/partitionPanel.ts";
 import "../../../../../../src/view/ui/shell/dialogs/Dialogs.tsx";
+import "../../../../../../src/view/ui/shell/panels/inspector/InspectorPanel.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../../../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";
@@ -55,10 +56,18 @@ describe("a replica's menu", () => {
       { from: peer, to: r2 },
     ]);
 
-  it("has four actions and More", async () => {
+  it("has the common actions and More", async () => {
     const { user } = await renderStage({ frame: healthyTrio });
     await user.click(figure(/^replica r2/));
-    expect(await listEntries()).toEqual(["Kill", "Isolate", "Slow down", "Search here", "More"]);
+    expect(await listEntries()).toEqual([
+      "Kill",
+      "Isolate",
+      "Slow down",
+      "Time out now",
+      "Inspect",
+      "Search here",
+      "More",
+    ]);
   });
 
   it.each([
@@ -67,7 +76,7 @@ describe("a replica's menu", () => {
   ])("can both isolate and heal a replica that is %s", async (_, peers, first, other, kind) => {
     const { user, session } = await renderStage({ frame: { ...healthyTrio, cuts: cutFrom(...peers) } });
     await user.click(figure(/^replica r2/));
-    expect(await listEntries()).toEqual(["Kill", first, "Slow down", "Search here", "More"]);
+    expect(await listEntries()).toEqual(["Kill", first, "Slow down", "Time out now", "Inspect", "Search here", "More"]);
     await chooseMenuItem(user, "More", other);
     expect(session.commands).toMatchObject([{ kind }]);
   });
@@ -88,8 +97,8 @@ describe("a replica's menu", () => {
 
   it("opens a dialog whose numeric values apply as they are typed", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^replica r2/, "More", "Inspect…");
-    const dialog = within(await screen.findByRole("dialog", { name: "Inspect r2" }));
+    await choose(app, /^replica r2/, "More", "Set faults…");
+    const dialog = within(await screen.findByRole("dialog", { name: "Faults of r2" }));
     const type = async (name: string, text: string) => {
       const field = dialog.getByRole("textbox", { name });
       await app.user.clear(field);
@@ -118,7 +127,7 @@ describe("the messages of a link", () => {
     const late = aFlight(r1, r2, 0.2, { shape: "entries", entries: 2 });
     const soon = aFlight(r2, r1, 0.8, { shape: "accepted" });
     const frame = aFrame({ flights: [late, soon, aFlight(r1, r3, 0.5)] });
-    const app = await renderStage({ frame });
+    const app = await renderApp({ frame });
     await app.user.click(figure(/^link r1 to r2/));
     await chooseMenuItem(app.user, "Messages in flight: 2");
     const listed = await screen.findAllByRole("menuitem", { name: /to go$/ });
@@ -127,6 +136,7 @@ describe("the messages of a link", () => {
       expect.stringContaining("r1 → r2"),
     ]);
     await chooseMenuItem(app.user, /r1 → r2, .* to go/);
+    await app.user.click(await screen.findByRole("button", { name: "Delay" }));
     await chooseMenuItem(app.user, "Delay by 100 ms");
     expect(app.session.commands).toEqual([
       { kind: "message", flight: late.id, action: { kind: "delay", by: millis(100) } },
@@ -168,9 +178,9 @@ describe("the messages of a link", () => {
 });
 
 describe("a message on the stage", () => {
-  it("pauses playback when clicked, and resumes after a choice", async () => {
+  it("pauses playback when clicked, and can be dropped from the inspector", async () => {
     const flight = aFlight(r1, r2, 0.5, { shape: "entries", entries: 1 });
-    const app = await renderStage({ frame: aFrame({ flights: [flight], playing: true, playbackRate: 0.001 }) });
+    const app = await renderApp({ frame: aFrame({ flights: [flight], playing: true, playbackRate: 0.001 }) });
     await app.emit();
     const link = figure(/^link r1 to r2/);
     const middle = /M([\d.-]+) ([\d.-]+)[LQ].*?([\d.-]+) ([\d.-]+)$/.exec(
@@ -182,10 +192,9 @@ describe("a message on the stage", () => {
       { target: link, coords: at },
       { keys: "[MouseLeft]", target: link, coords: at },
     ]);
-    const menu = await screen.findByRole("menu", { name: "Actions for the message r1 → r2" });
+    expect(await screen.findByRole("heading", { name: /from r1 to r2$/ })).toBeVisible();
     expect(app.session.frame.playing).toBe(false);
-    await app.user.click(within(menu).getByRole("menuitem", { name: "Drop" }));
-    await waitFor(() => expect(app.session.frame.playing).toBe(true));
+    await app.user.click(screen.getByRole("button", { name: "Drop" }));
     expect(app.session.commands).toEqual([{ kind: "message", flight: flight.id, action: { kind: "drop" } }]);
   });
 });

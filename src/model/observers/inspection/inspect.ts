@@ -1,0 +1,97 @@
+/** Reads a replica, or a message and its receiver, from the state of a run. */
+import { CONTROLLER } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { InFlightMessage, Member, QueuedInput } from "../../cluster/world.ts";
+import type {
+  DataRecord,
+  InspectedReplica,
+  Inspection,
+  InspectionTarget,
+  MessageContents,
+  MessageIdentity,
+  RecordList,
+} from "../../protocol/inspection/inspection.ts";
+import { compareVersions } from "../../protocol/item.ts";
+import type { Disk } from "../../protocol/replication/log.ts";
+import { logEnd, termAt } from "../../replica/log.ts";
+import { monitorOf } from "../monitor.ts";
+import { leadingMember, queueDepthOf } from "../replication/replicationLag.ts";
+import { listFirst, MAX_LISTED_RECORDS, readEntry, readItem, readMessage, readStored } from "./messageContents.ts";
+
+function findMessage(
+  state: ClusterState,
+  at: Micros,
+  { flight, from, to, sentAt }: MessageIdentity,
+): Partial<Pick<Inspection, "message" | "fate">> {
+  if (sentAt > at || (sentAt === at && flight >= state.nextFlight)) return { fate: { kind: "unsent" } };
+  const isIt = (one: QueuedInput): one is InFlightMessage =>
+    one.kind === "message" && one.id === flight && one.from === from && one.to === to && one.sentAt === sentAt;
+  const queued = state.queue.unordered().find(isIt);
+  if (queued) return { message: readMessage(queued.message), fate: { kind: "inFlight", at: queued.deliverAt } };
+  const lost = monitorOf(state).lostFlights.find(isIt);
+  if (lost === undefined) return {};
+  return { message: readMessage(lost.message), fate: { kind: lost.lostAt > at ? "doomed" : "lost", at: lost.lostAt } };
+}
+
+function listStored({ entries, peerDisk }: Disk): RecordList {
+  if (peerDisk === undefined)
+    return { records: entries.slice(-MAX_LISTED_RECORDS).reverse().map(readEntry), total: entries.length };
+  const versions = [...peerDisk.versions.values()].flat().sort((a, b) => compareVersions(b.version, a.version));
+  return listFirst(versions, readStored);
+}
+
+function listQueue(state: ClusterState, member: Member): RecordList {
+  const { peerDisk } = member.disk;
+  if (peerDisk !== undefined) return listFirst(peerDisk.hints, ({ stored, to }) => ({ ...readStored(stored), to }));
+  const leader = leadingMember(state, monitorOf(state).lastLeader);
+  const total = queueDepthOf(leader, member);
+  return { ...listFirst(leader && total > 0 ? leader.disk.entries.slice(-total) : [], readEntry), total };
+}
+
+function findOwnVersion({ peerDisk, snapshot }: Disk, id: string | undefined): DataRecord | undefined {
+  if (peerDisk === undefined || id === undefined) return undefined;
+  const written = peerDisk.versions.get(id)?.map(readStored);
+  return (written ?? snapshot.items.filter((item) => item.id === id).map(readItem)).at(-1);
+}
+
+function readReplica(state: ClusterState, member: Member, message: MessageContents | undefined): InspectedReplica {
+  const { alive, status, disk } = member;
+  const { currentTerm, votedFor } = alive ? status : disk;
+  return {
+    currentTerm,
+    votedFor,
+    status: alive ? status : undefined,
+    logEnd: logEnd(disk),
+    snapshotIndex: disk.snapshot.lastIncludedIndex,
+    stored: listStored(disk),
+    queue: listQueue(state, member),
+    previousTerm: message?.summary.kind === "appendEntries" ? termAt(disk, message.summary.prevLogIndex) : undefined,
+    ownVersion: findOwnVersion(disk, message?.carried?.records[0]?.id),
+  };
+}
+
+/** `known` stands in for a message that is no longer in flight. */
+export function inspect(
+  state: ClusterState,
+  at: Micros,
+  target: InspectionTarget,
+  known?: MessageContents,
+): Inspection {
+  const address = target.kind === "replica" ? target.replicaId : target.to;
+  const { message = known, fate } = target.kind === "message" ? findMessage(state, at, target) : {};
+  const member = state.members.find(({ id }) => id === address);
+  const client = state.clients.find(({ id }) => id === address);
+  const process = member?.alive === false ? "down" : member?.conditions.paused ? "paused" : "up";
+  return {
+    at,
+    cluster: state.config.cluster,
+    address,
+    process: address === CONTROLLER ? (state.controller?.status ?? "down") : process,
+    replica: member && readReplica(state, member, message),
+    client: client && { believedLeader: client.believedLeader, awaited: client.open.map(({ requestId }) => requestId) },
+    assignment: state.controller?.assignment,
+    message,
+    fate,
+  };
+}

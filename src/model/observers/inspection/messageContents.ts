@@ -1,0 +1,93 @@
+/** Reduces messages, log entries and stored versions to what a person can read. */
+import type { DataRecord, MessageContents, RecordList } from "../../protocol/inspection/inspection.ts";
+import type { Item, Operation, Version } from "../../protocol/item.ts";
+import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
+import { summarizeMessage } from "../../protocol/network/messageSummary.ts";
+import type { Message, ReadQuery, StoreAnswer } from "../../protocol/network/messages.ts";
+import type { Entry } from "../../protocol/replication/log.ts";
+import { versionOf } from "../../replica/log.ts";
+
+export const MAX_LISTED_RECORDS = 5;
+
+type Details = Omit<MessageContents, "summary">;
+
+export function listFirst<Value>(values: readonly Value[], read: (value: Value) => DataRecord): RecordList {
+  return { records: values.slice(0, MAX_LISTED_RECORDS).map(read), total: values.length };
+}
+
+function readOperation(operation: Operation): DataRecord {
+  if (operation.kind === "put") return { kind: "put", id: operation.id, payload: operation.payload };
+  return operation.kind === "members" ? { kind: "members", voters: operation.members.voters } : operation;
+}
+
+export function readEntry(entry: Entry): DataRecord {
+  return { ...readOperation(entry.operation), version: versionOf(entry) };
+}
+
+export function readItem({ id, payload, version }: Item): DataRecord {
+  return { kind: "put", id, payload, version };
+}
+
+export function readStored({ id, item, version }: StoredVersion): DataRecord {
+  return { kind: item === undefined ? "delete" : "put", id, payload: item?.payload, version };
+}
+
+function readReference([id, version]: readonly [string, (Version | undefined)?]): DataRecord {
+  return { kind: "reference", id, version };
+}
+
+function readQuestion(question: ReadQuery): Details {
+  return question.kind === "get" ? { carried: listFirst([[question.id]], readReference) } : { k: question.k };
+}
+
+function readAnswer(answer: StoreAnswer): RecordList {
+  if (answer.kind === "neighbours")
+    return listFirst(answer.neighbours, ({ id, version }) => readReference([id, version]));
+  return listFirst([...new Set([...(answer.item ? [answer.item] : []), ...(answer.siblings ?? [])])], readItem);
+}
+
+function readDetails(message: Message): Details {
+  switch (message.kind) {
+    case "appendEntries":
+      return { carried: listFirst(message.entries, readEntry) };
+    case "installSnapshot":
+      return { carried: listFirst(message.items, readItem) };
+    case "writeRequest":
+      return { carried: listFirst([message.operation], readOperation) };
+    case "readRequest":
+      return { ...readQuestion(message.question), position: message.atLeast };
+    case "clientReply": {
+      const { answer } = message;
+      if (answer.kind === "notLeader") return { leader: answer.leader };
+      if (answer.kind === "acknowledged") return { position: answer.version };
+      return answer.kind === "answered" ? { carried: readAnswer(answer.answer) } : {};
+    }
+    case "readProbe":
+      return readQuestion(message.question);
+    case "readProbeReply":
+      return { carried: readAnswer(message.result.answer), position: message.result.logEnd };
+    case "readWait":
+      return { ...readQuestion(message.question), position: message.target };
+    case "readWaitReply":
+      return { carried: readAnswer(message.answer), position: message.applied };
+    case "store":
+      return { carried: listFirst(message.versions, readStored) };
+    case "askVersions":
+      return { carried: listFirst(message.known, readReference) };
+    case "heldVersions":
+    case "treesDiffer":
+      return { carried: listFirst(message.held, readReference) };
+    case "askNearest":
+      return { k: message.k };
+    case "heldNearest":
+      return { carried: readAnswer({ kind: "neighbours", neighbours: message.neighbours }) };
+    case "sendVersions":
+      return { carried: listFirst(message.ids, (id) => readReference([id])) };
+    default:
+      return {};
+  }
+}
+
+export function readMessage(message: Message): MessageContents {
+  return { summary: summarizeMessage(message), ...readDetails(message) };
+}

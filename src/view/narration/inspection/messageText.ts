@@ -1,0 +1,90 @@
+/** Describes any message from one table, for the inspector and for the labels on the stage. */
+import { capitalize } from "../../../base/formatText.ts";
+import { isReplica } from "../../../base/ids.ts";
+import { between, micros } from "../../../base/units.ts";
+import type { Inspection, MessageIdentity } from "../../../model/protocol/inspection/inspection.ts";
+import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
+import type { Message } from "../../../model/protocol/network/messages.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { describeDuration, formatAddress } from "../../store/format.ts";
+import { CLIENT_MESSAGES } from "./clientMessages.ts";
+import { CONTROLLER_MESSAGES } from "./controllerMessages.ts";
+import { LEADERLESS_MESSAGES } from "./leaderlessMessages.ts";
+import type { MessageContext, MessageKinds, SummaryOf } from "./messageKind.ts";
+import { RAFT_MESSAGES } from "./raftMessages.ts";
+import { type FactTable, formatInstant, tabulateRecords } from "./recordText.ts";
+
+export const MESSAGE_KINDS: MessageKinds<Message["kind"]> = {
+  ...RAFT_MESSAGES,
+  ...CLIENT_MESSAGES,
+  ...CONTROLLER_MESSAGES,
+  ...LEADERLESS_MESSAGES,
+};
+
+/** Anything shorter would be shown as "0.0 ms". */
+const MIN_TOLD_DURATION = micros(50);
+
+export interface MessageText {
+  readonly title: string;
+  readonly status: string;
+  readonly fields?: FactTable;
+  readonly rule?: string;
+  readonly carried?: FactTable | undefined;
+}
+
+function labelKind<Kind extends Message["kind"]>(kind: Kind, summary: SummaryOf<Kind>): string {
+  return MESSAGE_KINDS[kind].label(summary);
+}
+
+export function labelMessage(summary: MessageSummary): string {
+  return labelKind(summary.kind, summary);
+}
+
+function describeFate({ sentAt }: MessageIdentity, { fate, at }: Inspection): string {
+  if (fate === undefined || fate.kind === "absent") return "It was not sent in this version of the run.";
+  if (fate.kind === "unsent") return "It has not been sent yet.";
+  if (fate.kind === "arrived") return `It arrived at ${formatInstant(fate.at)}.`;
+  if (fate.kind === "lost") return `It was lost at ${formatInstant(fate.at)}.`;
+  const age = between(sentAt, at);
+  const sent = age < MIN_TOLD_DURATION ? "Just sent." : `Sent ${describeDuration(age)} ago.`;
+  if (fate.kind === "doomed") return `${sent} It will be lost on the way.`;
+  const left = between(at, fate.at);
+  return `${sent} ${left < MIN_TOLD_DURATION ? "It is about to arrive" : `It arrives in ${describeDuration(left)}`}.`;
+}
+
+/** A fault of the receiver comes before every rule. */
+function describeReceiver({ address, process, replica }: Inspection): string | undefined {
+  const name = isReplica(address) ? shownName(address) : capitalize(formatAddress(address));
+  if (process === "down") return `${name} is down, and handles no messages until it restarts.`;
+  if (process === "paused") return `${name} is paused, so messages wait until it resumes.`;
+  return replica?.status?.quarantined ? `${name} has a damaged log, so it neither votes nor serves reads.` : undefined;
+}
+
+function describeKind<Kind extends Message["kind"]>(
+  kind: Kind,
+  summary: SummaryOf<Kind>,
+  context: MessageContext,
+): Omit<MessageText, "status"> {
+  const { name, fields, rule, carries } = MESSAGE_KINDS[kind];
+  const { address, process, carried } = context;
+  const rows = fields(summary, context).filter(([, sent, own]) => sent !== undefined || own !== undefined);
+  const receiver = `${shownName(address)} ${process === "down" ? "on disk" : "now"}`;
+  const columns = ["Field", "Message", ...(rows.some(([, , own]) => own !== undefined) ? [receiver] : [])];
+  return {
+    title: name(summary),
+    fields: { title: "Fields", columns, rows },
+    rule: [describeReceiver(context), ...rule(summary, context)].filter(Boolean).join(" "),
+    carried: carries && carried?.total ? tabulateRecords(...carries, carried) : undefined,
+  };
+}
+
+export function describeMessage(identity: MessageIdentity, inspection: Inspection): MessageText {
+  const { from, to } = identity;
+  const { message } = inspection;
+  const text = message && describeKind(message.summary.kind, message.summary, { ...inspection, ...message, from });
+  return {
+    ...text,
+    title: `${text?.title ?? "A message"}, from ${formatAddress(from)} to ${formatAddress(to)}`,
+    status: describeFate(identity, inspection),
+  };
+}

@@ -1,0 +1,92 @@
+/** The messages on the stage: labels for a few of them, and shapes on a canvas for the rest. */
+import type { Frame, MessageFrame } from "../../../../model/protocol/frame.ts";
+import { type Box, contains, type Point } from "../../../layout/geometry.ts";
+import { isInFlight, locateMessage } from "../../../layout/network/messagePositions.ts";
+import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
+import type { Selection } from "../../../store/viewStore.ts";
+import { writeAttribute } from "./domUpdates.ts";
+import type { FollowingFeature } from "./followingFeature.ts";
+import { type DrawOptions, MessageCanvas } from "./messageCanvas.ts";
+import { stageHues } from "./termHues.ts";
+
+export interface MessageUiState {
+  readonly selection: Selection | undefined;
+  readonly inspected?: Selection | undefined;
+  /** Id of the message under the pointer, in this or another picture. */
+  readonly message: number | undefined;
+  /** Defined while the stage shows a followed item. */
+  readonly following?: FollowingFeature | undefined;
+  /** True if messages may have a label even though they do not concern a followed item. */
+  readonly labelsTraffic?: boolean;
+  /** Loaded lazily, and defined only while a message may have a label. */
+  readonly createLabelLayer?: ((svg: Element, nodes: Element, layout: StageLayout) => MessageLabelLayer) | undefined;
+}
+
+/** The labels in one layout. */
+export interface MessageLabelLayer {
+  /** Called in key frames only, because it measures elements. `chosen` is the id of the selected message. */
+  readonly prepare: (frame: Frame, interest: MessageUiState, chosen: number | undefined) => void;
+  /** Returns the boxes of the labelled messages, by message id. */
+  readonly draw: (frame: Frame, linkLabels: readonly Box[], tooQuick: boolean) => ReadonlyMap<number, Box>;
+  readonly remove: () => void;
+}
+
+export class MessageFigure {
+  readonly #parents: readonly [svg: Element, nodes: Element];
+  readonly #element: HTMLCanvasElement;
+  readonly #canvas: MessageCanvas;
+  #layout: StageLayout | undefined;
+  #layer: MessageLabelLayer | undefined;
+  #labels: ReadonlyMap<number, Box> | undefined;
+  /** Id of the message that has a ring. */
+  #chosen: number | undefined;
+
+  constructor(svg: Element, nodes: Element, canvas: HTMLCanvasElement) {
+    this.#parents = [svg, nodes];
+    this.#element = canvas;
+    this.#canvas = new MessageCanvas(canvas);
+  }
+
+  /** Call this in each key frame, before `draw`. */
+  prepare(frame: Frame, layout: StageLayout, interest: MessageUiState): void {
+    const { selection, inspected, message, following, createLabelLayer } = interest;
+    if (layout !== this.#layout || createLabelLayer === undefined) {
+      this.#layer?.remove();
+      this.#layer = undefined;
+    }
+    this.#layout = layout;
+    this.#layer ??= createLabelLayer?.(...this.#parents, layout);
+    const wanted = inspected?.kind === "message" ? inspected : selection;
+    const chosen =
+      wanted?.kind === "message"
+        ? frame.flights.find(({ id, sentAt }) => id === wanted.flight && sentAt === wanted.sentAt)?.id
+        : undefined;
+    this.#chosen = message ?? chosen;
+    this.#layer?.prepare(frame, interest, chosen);
+    writeAttribute(this.#element, "data-labelled", this.#layer && "");
+    writeAttribute(this.#element, "data-dimmed", following && "");
+  }
+
+  draw(frame: Frame, linkLabels: readonly Box[], options: Omit<DrawOptions, "chosen">): void {
+    if (this.#layout === undefined) return;
+    const labelled = this.#layer?.draw(frame, linkLabels, options.tooQuick);
+    this.#labels = labelled;
+    this.#canvas.draw(frame, this.#layout, { ...options, labelled, hues: stageHues(frame), chosen: this.#chosen });
+  }
+
+  /** The message whose label is at `at`, or else the nearest one within `reach` CSS pixels. */
+  findAt({ flights, virtualNow }: Frame, at: Point, reach: number): MessageFrame | undefined {
+    let nearest: MessageFrame | undefined;
+    let least = reach;
+    for (const flight of flights) {
+      const path = isInFlight(flight, virtualNow) ? this.#layout?.pathBetween(flight.from, flight.to) : undefined;
+      const label = this.#labels?.get(flight.id);
+      if (label && contains(label, at)) return flight;
+      if (path === undefined || label) continue;
+      const place = locateMessage(path, flight, virtualNow);
+      const distance = Math.hypot(place.x - at.x, place.y - at.y);
+      if (distance <= least) [nearest, least] = [flight, distance];
+    }
+    return nearest;
+  }
+}

@@ -1,0 +1,125 @@
+/** Labels the messages of the followed item and, while the run is paused, a few others. */
+import type { ItemMessage, MessageRole } from "../../../../model/protocol/following/followedItem.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import { type Box, inflateBox } from "../../../layout/geometry.ts";
+import { linkPathLength } from "../../../layout/network/linkPaths.ts";
+import { withBoxes } from "../../../layout/stage/freeSpace.ts";
+import { type ClientLayout, STATUS_ICON_OVERHANG, type StageLayout } from "../../../layout/stage/stageLayout.ts";
+import { formatMessageLabel } from "../../../narration/following/versionText.ts";
+import { chooseLabelled, sortByInterest } from "../../../narration/inspection/messagePriority.ts";
+import { labelMessage } from "../../../narration/inspection/messageText.ts";
+import { messageHue } from "../figures/coordinatorHues.ts";
+import { appendHtml, appendSvg } from "../figures/domUpdates.ts";
+import { FigureSet } from "../figures/figureSet.ts";
+import type { MessageLabelLayer } from "../figures/messageFigure.ts";
+import { stageHues } from "../figures/termHues.ts";
+import { createMessageLabel, type LabelledMessage, type MessageLabel } from "./messageLabel.ts";
+import "./messageLabel.css";
+
+/** Further messages are dimmed, like the other traffic. */
+const MAX_LABELLED_MESSAGES = 24;
+const MIN_ROOMY_TEXT_SIZE = 15;
+
+/** On a crowded stage, the longest labels would not fit near their links. */
+const SHORT_LABELS: Partial<Record<MessageRole, string>> = { acknowledged: "✓ ack", commit: "commit" };
+
+function formatLabel(message: ItemMessage, isLost: boolean, isCompact: boolean): string {
+  const text = (isCompact && SHORT_LABELS[message.role]) || formatMessageLabel(message);
+  return isLost ? `× ${text.replace("✓ ", "")}${isCompact ? "" : " dropped"}` : text;
+}
+
+function locateStatusIcon({ pill, align }: ClientLayout): Box {
+  const corner = { x: align === "end" ? pill.x : pill.x + pill.width, y: pill.y, width: 0, height: 0 };
+  return inflateBox(corner, STATUS_ICON_OVERHANG / 2);
+}
+
+interface LabelChoice {
+  readonly isFollowing: boolean;
+  /** The labels of other traffic, by message id. */
+  readonly traffic: ReadonlyMap<number, string>;
+}
+
+function labelTraffic(
+  frame: Frame,
+  layout: StageLayout,
+  isFollowing: boolean,
+  chosen: number | undefined,
+): LabelChoice["traffic"] {
+  const drawn = sortByInterest(frame).filter(({ from, to }) => layout.pathBetween(from, to) !== undefined);
+  const flights = [...chooseLabelled(drawn, isFollowing), ...drawn.filter(({ id }) => id === chosen)];
+  return new Map(flights.flatMap(({ id, summary }) => (summary ? [[id, labelMessage(summary)]] : [])));
+}
+
+/** Messages on short links have the fewest places to choose from, so they come first. Lost messages come last. */
+function listMessages(
+  frame: Frame,
+  layout: StageLayout,
+  overlays: readonly Box[],
+  { isFollowing, traffic }: LabelChoice,
+): readonly LabelledMessage[] {
+  const { followed, flights, virtualNow, config } = frame;
+  const isCompact = layout.sizes.copy?.isCompact ?? true;
+  const textSize = Math.max(layout.sizes.textSize, isCompact ? 0 : MIN_ROOMY_TEXT_SIZE);
+  const taken = withBoxes({ ...layout.taken, walls: [] }, [...overlays, ...layout.clients.map(locateStatusIcon)]);
+  const ofItem = new Map(isFollowing ? followed?.messages.map((message) => [message.flight, message]) : []);
+  const messages = [...new Set([...ofItem.keys(), ...traffic.keys()])].flatMap((id): readonly LabelledMessage[] => {
+    const flight = flights.find((one) => one.id === id);
+    const path = flight && layout.pathBetween(flight.from, flight.to);
+    if (flight === undefined || path === undefined || flight.sentAt > virtualNow) return [];
+    if (flight.lostAt === undefined && flight.deliverAt < virtualNow) return [];
+    const isLost = flight.lostAt !== undefined && flight.lostAt <= virtualNow;
+    const hue = messageHue(flight, config.cluster, stageHues(frame));
+    const message = ofItem.get(id);
+    const text = message ? formatLabel(message, isLost, isCompact) : (traffic.get(id) ?? "");
+    return [{ flight, path, text, hue, isLost, textSize, taken }];
+  });
+  return messages
+    .sort((a, b) => Number(a.isLost) - Number(b.isLost) || linkPathLength(a.path) - linkPathLength(b.path))
+    .slice(0, MAX_LABELLED_MESSAGES);
+}
+
+/** React places these badges after the layout, so they have to be measured. */
+function measureBadges(svg: Element, { size }: StageLayout): readonly Box[] {
+  return [...(svg.closest(".stage-plane")?.querySelectorAll(".answer-badge, .lesson-pin, .conflict-tag") ?? [])].map(
+    (badge) => {
+      const [stage, { x, y, width, height }] = [svg.getBoundingClientRect(), badge.getBoundingClientRect()];
+      const scale = size.width / Math.max(1, stage.width);
+      return { x: (x - stage.x) * scale, y: (y - stage.y) * scale, width: width * scale, height: height * scale };
+    },
+  );
+}
+
+export function createMessageLabelLayer(svg: Element, nodes: Element, layout: StageLayout): MessageLabelLayer {
+  const routes = appendSvg(svg, "g");
+  // The headline and the inspector tell a screen reader about the messages.
+  const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
+  const messages = new FigureSet<LabelledMessage, MessageLabel>(
+    ({ flight: { summary: _, ...flight }, text, isLost, taken }) =>
+      [Object.values(flight), text, isLost, taken.boxes.length].join(),
+    (message) => createMessageLabel(labels, routes, message),
+  );
+  let badges: readonly Box[] = [];
+  let choice: LabelChoice = { isFollowing: false, traffic: new Map() };
+  let outlined: readonly (number | undefined)[] = [];
+  return {
+    prepare: (frame, { following, labelsTraffic, message }, chosen) => {
+      const isFollowing = following !== undefined;
+      choice = { isFollowing, traffic: labelsTraffic ? labelTraffic(frame, layout, isFollowing, chosen) : new Map() };
+      outlined = [chosen, message];
+      badges = choice.traffic.size || frame.followed?.messages.length ? measureBadges(svg, layout) : [];
+    },
+    draw: (frame, linkLabels, tooQuick) => {
+      const boxes = new Map<number, Box>();
+      const listed = tooQuick ? [] : listMessages(frame, layout, [...linkLabels, ...badges], choice);
+      messages.placeAll(listed, (label, { flight }) => {
+        const box = label.move(frame.virtualNow, [...boxes.values()], outlined.includes(flight.id));
+        if (box !== undefined) boxes.set(flight.id, box);
+      });
+      return boxes;
+    },
+    remove: () => {
+      routes.remove();
+      labels.remove();
+    },
+  };
+}

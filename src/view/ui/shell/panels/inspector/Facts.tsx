@@ -1,0 +1,40 @@
+import type { ReactNode } from "react";
+import type { FactTable } from "../../../../narration/inspection/recordText.ts";
+
+interface FactsProps {
+  readonly table: FactTable;
+  /** A message's fields need no visible title, and their values stand out. */
+  readonly isComparison?: boolean;
+}
+
+export function Facts({ table: { title, columns, rows }, isComparison }: FactsProps): ReactNode {
+  if (rows.length === 0) return <p className="quiet">{title}: none</p>;
+  return (
+    <table className="inspector-facts facts wide digits">
+      <caption className={isComparison ? "only-read" : "bold"}>{title}</caption>
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column} scope="col" className="strong">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {[...rows.entries()].map(([place, [name, ...cells]]) => (
+          <tr key={place}>
+            <th scope="row" className="plain unbroken">
+              {name}
+            </th>
+            {columns.slice(1).map((column, at) => (
+              <td key={column} className={isComparison && at === 0 ? "bold" : undefined}>
+                {String(cells[at] ?? "")}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
