@@ -4,19 +4,19 @@
  */
 import { present } from "../base/assert.ts";
 import { deepEqual } from "../base/equality.ts";
-import { after, earlier, type Micros, micros, NEVER } from "../base/units.ts";
+import { NEVER } from "../base/units.ts";
 import { everyFewEvents, getShard, type Run } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { buildFollowedItem } from "../model/observers/following/followedFrame.ts";
-import type { ItemTrace, StepPosition } from "../model/observers/following/itemTrace.ts";
+import type { ItemTrace } from "../model/observers/following/itemTrace.ts";
 import { ItemTracer } from "../model/observers/following/itemTracer.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
-import { type FollowedItem, NEXT_STEP_HORIZON, type StepDirection } from "../model/protocol/following/followedItem.ts";
-import type { RunInputs, RunMoment, SeekDestination } from "../model/protocol/session.ts";
+import type { FollowedItem } from "../model/protocol/following/followedItem.ts";
+import type { RunInputs, RunMoment } from "../model/protocol/session.ts";
 import type { RealClock } from "./realClock.ts";
-import { advanceInSlices } from "./timeSlices.ts";
+import type { ShardStep, StepSource } from "./stepSearch.ts";
 
 /** What a frame shows. */
 export interface ShownMoment {
@@ -27,10 +27,6 @@ export interface ShownMoment {
 
 /** Labels that vanish after a seek disturb more than a late frame does, so the budget is then this many times larger. */
 const SHOWN_BUDGET_FACTOR = 8;
-
-function toDestination(shard: number, { at, event, isFault }: StepPosition): SeekDestination {
-  return isFault ? at : { shard, event };
-}
 
 export class ItemFollower {
   readonly #id: string;
@@ -43,8 +39,6 @@ export class ItemFollower {
   #replay: Replay | undefined;
   /** True if the last frame had the item. */
   #isShown = false;
-  /** Where the last search found no next step. */
-  #end: ShownMoment | undefined;
 
   constructor(id: string, inputs: RunInputs, dataset: DatasetContent, clock: RealClock) {
     this.#id = id;
@@ -78,44 +72,14 @@ export class ItemFollower {
       return this.#clock.now() >= end;
     };
     this.#isShown = replay.hasFound || replay.advance(shouldStop);
-    if (!this.#isShown) return undefined;
-    const item = this.#build(replay.run, shard);
-    return this.#isEnd(inputs, moment) ? { ...item, isAtEnd: true } : item;
+    return this.#isShown ? this.#build(replay.run, shard) : undefined;
   }
 
-  /** The step after or before the shown moment, unless it is at `limit` or later. */
-  async findStep(shown: ShownMoment, direction: StepDirection, limit: Micros): Promise<SeekDestination | undefined> {
-    const { inputs, moment } = shown;
-    if (direction === "next" && this.#isEnd(inputs, moment)) return undefined;
+  traceSteps(inputs: RunInputs): StepSource<ShardStep> {
     this.#adopt(inputs);
-    const replay = this.#timeline.replayTo(moment);
-    await advanceInSlices(this.#clock, (shouldStop) => replay.advance(shouldStop));
-    const { run } = replay;
-    if (direction === "back") {
-      this.#end = undefined;
-      const { shard, stepCount, isAtStep } = this.#build(run, shown.shard);
-      const { steps } = present(this.#readTraces(run)[shard], "a trace");
-      const previous = steps.get(isAtStep ? stepCount - 1 : stepCount);
-      return previous && toDestination(shard, previous);
-    }
-    const counts = this.#readTraces(run).map(({ stepCount }) => stepCount);
-    const findNext = (): SeekDestination | undefined =>
-      this.#readTraces(run).flatMap(({ steps }, shard) => {
-        const next = steps.get((counts[shard] ?? 0) + 1);
-        return next === undefined ? [] : toDestination(shard, next);
-      })[0];
-    // Back crosses any gap between the user's commands, so Next step has to cross it too.
-    const from = Math.max(moment.at, inputs.commands.findLast(({ script }) => script !== true)?.at ?? 0);
-    const ahead = new Replay(inputs, this.#dataset, earlier(after(micros(from), NEXT_STEP_HORIZON), limit), run);
-    const hasFound = (): boolean => findNext() !== undefined;
-    const isDone = everyFewEvents(hasFound);
-    await advanceInSlices(this.#clock, (shouldStop) => ahead.advance(() => isDone() || shouldStop()) || hasFound());
-    if (!hasFound() && ahead.end < limit) this.#end = shown;
-    return findNext();
-  }
-
-  #isEnd(inputs: RunInputs, moment: RunMoment): boolean {
-    return this.#end?.inputs === inputs && deepEqual(this.#end.moment, moment);
+    const listSteps = (run: Run): readonly ShardStep[] =>
+      this.#readTraces(run).flatMap(({ steps }, shard) => [...steps.values()].map((step) => ({ ...step, shard })));
+    return { timeline: this.#timeline, watch: (run) => () => listSteps(run) };
   }
 
   #planReplay(inputs: RunInputs, moment: RunMoment): Replay {

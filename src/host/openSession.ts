@@ -10,7 +10,6 @@ import { withUserCommand } from "../model/history/script.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
-import type { StepDirection } from "../model/protocol/following/followedItem.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import type {
   CommandOutcome,
@@ -21,6 +20,7 @@ import type {
   SeekResult,
   SessionActivity,
 } from "../model/protocol/session.ts";
+import type { StepDirection, StepScope } from "../model/protocol/steps/steps.ts";
 import { EmbeddingTable } from "../model/vector/embedding.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./firstRun.ts";
 import { FrameDeltaDecoder } from "./frameDelta.ts";
@@ -249,9 +249,9 @@ class WorkerSession implements PageSession {
     return this.#callIfAlive((loop) => loop.session.stepBack());
   }
 
-  async stepItem(id: string, direction: StepDirection): Promise<SeekResult> {
+  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
     this.#playing = false;
-    return this.#isBroken() ? "given up" : await this.#call((loop) => loop.session.stepItem(id, direction));
+    return this.#isBroken() ? "given up" : await this.#call((loop) => loop.session.seekStep(direction, scope));
   }
 
   runTo(at: Micros): Promise<void> {

@@ -16,7 +16,6 @@ import type { UserCommand } from "../model/protocol/commands.ts";
 import type { ShopEmbedding } from "../model/protocol/config/config.ts";
 import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
 import type { ChronicleSpan } from "../model/protocol/events/chronicle.ts";
-import type { StepDirection } from "../model/protocol/following/followedItem.ts";
 import type { Frame } from "../model/protocol/frame.ts";
 import {
   type ClusterSession,
@@ -29,10 +28,11 @@ import {
   type SeekResult,
   totalEvents,
 } from "../model/protocol/session.ts";
+import type { StepDirection, StepScope } from "../model/protocol/steps/steps.ts";
 import { HostedRun, type SchedulingOptions } from "./hostedRun.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import { type BuildSlice, IndexPrebuilder } from "./indexPrebuilder.ts";
-import type { ItemFollower, ShownMoment } from "./itemFollower.ts";
+import type { ShownMoment } from "./itemFollower.ts";
 import { PreviewCache } from "./previewCache.ts";
 import { QueryError } from "./queryError.ts";
 import { type RealClock, systemClock } from "./realClock.ts";
@@ -40,21 +40,19 @@ import { type ReplayJob, ReplayRunner } from "./replayRunner.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
 import { loadCheckpointCode, planReplay, type RunNavigator } from "./runNavigator.ts";
 import { RunPlayer } from "./runPlayer.ts";
+import type { RunStepper } from "./runStepper.ts";
 import { type ControllableSession, type RecordedOutcome, rejectCommand, toCommandOutcome } from "./sessionTypes.ts";
 import { type ShardHostFactory, ShardHosts } from "./shardHosts.ts";
 
 /** Most runs are not sharded, so this code is loaded on demand or when idle. */
 const shardedModule = lazyModule(() => import("./hostedShardedRun.ts"));
 const previews = lazyModule(() => import("./previews.ts"));
-const followerModule = lazyModule(() => import("./itemFollower.ts"));
+const stepperModule = lazyModule(() => import("./runStepper.ts"));
 /** The first picture needs only frames. */
 const queriesModule = lazyModule(() => import("./runQueries.ts"));
 
 /** A first run that opens at or before this time is cheap enough to replay without checkpoints. */
 const MAX_TIME_WITHOUT_CHECKPOINTS = seconds(10);
-
-/** How long a frame waits for the followed item. A longer wait is split over frames that lack the item. */
-const FOLLOW_BUDGET_MS = 250;
 
 async function loadQueryCode(): Promise<void> {
   await queriesModule.load().catch((cause: unknown) => {
@@ -92,7 +90,7 @@ export class HostedSession implements ControllableSession {
   readonly #shardHosts: ShardHosts;
   /** The shard that frames and queries describe. */
   #selectedShard = 0;
-  #follower: ItemFollower | undefined;
+  #stepper: RunStepper | undefined;
   #queries: RunQueryHandlers | undefined;
   readonly inputs: ClusterSession["inputs"] = () =>
     this.#queue.take(async () => this.#player.requireRun().run.inputs());
@@ -162,7 +160,7 @@ export class HostedSession implements ControllableSession {
   }
 
   /** Pauses, runs the replay that `find` returns, and shows the result if the target was found. */
-  async #seek(find: (travel: RunNavigator, run: AnyHostedRun) => Replay): Promise<SeekResult> {
+  async #seek(find: (travel: RunNavigator, run: AnyHostedRun) => Replay, onShown?: () => void): Promise<SeekResult> {
     let found: SeekResult = "given up";
     this.#seeks += 1;
     const seek = this.#seeks;
@@ -175,7 +173,9 @@ export class HostedSession implements ControllableSession {
       const { inputs } = run.inputs();
       const arrive = async () => {
         found = way.hasFound ? "found" : "nothing";
-        if (way.hasFound) this.#show(inputs, way, travel);
+        if (!way.hasFound) return;
+        this.#show(inputs, way, travel);
+        onShown?.();
       };
       return { way, travel, arrive };
     });
@@ -187,14 +187,19 @@ export class HostedSession implements ControllableSession {
     if (run.totalEvents > 0) await this.seek({ totalEvents: totalEvents(run.totalEvents - 1) });
   }
 
-  async stepItem(id: string, direction: StepDirection): Promise<SeekResult> {
+  async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
     this.#endPreview();
-    await Promise.all([this.pause(), followerModule.load()]);
-    const before = await this.#queue.take(async () => this.#captureMoment());
-    const step = await this.#getFollower(id, before)?.findStep(before, direction, this.#player.limit);
+    const [stepper] = await Promise.all([this.#loadStepper(), this.pause()]);
+    const shown = await this.#queue.take(async () => this.#captureMoment());
+    const { timeline } = await this.#player.requireRun().travel.loadCheckpointer();
+    const plan = await stepper.plan({ shown, direction, scope, timeline, limit: this.#player.limit });
     const now = this.#captureMoment();
-    if (now.inputs !== before.inputs || now.moment.hash !== before.moment.hash) return "given up";
-    return step === undefined ? "nothing" : await this.#seek((travel, run) => travel.way(step, run.held));
+    if (now.inputs !== shown.inputs || now.moment.hash !== shown.moment.hash) return "given up";
+    if (plan === undefined) return "nothing";
+    return await this.#seek(
+      (travel, run) => travel.way(plan.to, run.held),
+      () => stepper.arrive(plan, this.#captureMoment()),
+    );
   }
 
   #captureMoment(): ShownMoment {
@@ -203,22 +208,16 @@ export class HostedSession implements ControllableSession {
     return this.#previews.shownMoment ?? { inputs: run.inputs().inputs, moment, shard: run.shard };
   }
 
-  /** Undefined until the code has been loaded. */
-  #getFollower(id: string, { inputs }: ShownMoment): ItemFollower | undefined {
-    if (followerModule.loaded === undefined || this.#follower?.serves(id, inputs)) return this.#follower;
-    const dataset = this.#datasetByName(inputs.config.workload.dataset, inputs.config.workload.embedding);
-    this.#follower = new followerModule.loaded.ItemFollower(id, inputs, dataset, this.#clock);
-    return this.#follower;
+  async #loadStepper(): Promise<RunStepper> {
+    const { RunStepper } = await stepperModule.load();
+    this.#stepper ??= new RunStepper(this.#clock, ({ config: { workload } }) =>
+      this.#datasetByName(workload.dataset, workload.embedding),
+    );
+    return this.#stepper;
   }
 
-  #withFollowed(frame: Frame, id: string | undefined): Frame {
-    if (id === undefined || frame.failure !== undefined) {
-      this.#follower = undefined;
-      return frame;
-    }
-    const shown = this.#captureMoment();
-    const followed = this.#getFollower(id, shown)?.describe(shown, FOLLOW_BUDGET_MS);
-    return { ...frame, followed, isTracing: followed === undefined };
+  #annotate(frame: Frame, followedId: string | undefined): Frame {
+    return this.#stepper?.annotate(frame, () => this.#captureMoment(), followedId) ?? frame;
   }
 
   #startReplay(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
@@ -279,11 +278,11 @@ export class HostedSession implements ControllableSession {
   }
 
   async pull(followedId?: string): Promise<Frame> {
-    if (followedId !== undefined && followerModule.loaded === undefined) await followerModule.load();
+    if (followedId !== undefined && this.#stepper === undefined) await this.#loadStepper();
     return await this.#queue.take(async () => {
       const { run, travel } = this.#player.requireRun();
       const preview = this.#previews.pull(travel.travelled(run, run.shard).branch, this.#player.rate);
-      if (preview !== undefined) return this.#withFollowed(preview, followedId);
+      if (preview !== undefined) return this.#annotate(preview, followedId);
       await this.#player.advanceForFrame();
       travel.pulled(run);
       const frame = buildFrame(run.state, {
@@ -293,7 +292,7 @@ export class HostedSession implements ControllableSession {
         runId: this.#runId,
         ...this.#player.status(),
       });
-      return this.#withFollowed({ ...frame, ...run.storeParts?.(frame.playbackRate) }, followedId);
+      return this.#annotate({ ...frame, ...run.storeParts?.(frame.playbackRate) }, followedId);
     });
   }
 

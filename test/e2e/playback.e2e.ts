@@ -30,7 +30,7 @@ test("steps one event at a time, continues, and pauses", { tag: "@long" }, async
   expect(await virtualNow(page)).toBeGreaterThanOrEqual(now);
   expect(await virtualNow(page)).toBeLessThan(now + 0.5);
   const stepped = await runHash(page);
-  await page.getByRole("button", { name: "Step forward one event" }).click();
+  await page.getByRole("button", { name: "Step forward" }).click();
   await expect.poll(() => runHash(page)).not.toBe(stepped);
   await page.getByRole("button", { name: "Play" }).click();
   await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();

@@ -49,7 +49,7 @@ test("a counter keeps its tooltip after a click, and a field gets its Escape", a
   await counts.getByRole("button", { name: /stale results?$/ }).click();
   await expectEscapeToHide(page, page.getByRole("tooltip"), counts);
   await expectEscapeToClose(page, counts);
-  await page.getByRole("button", { name: "Step forward one event" }).hover();
+  await page.getByRole("button", { name: "Step forward" }).hover();
   await expect(page.getByRole("tooltip")).toBeVisible();
   await page.keyboard.press("j");
   const field = page.getByRole("textbox", { name: "Jump to time" });
@@ -71,12 +71,13 @@ test("Escape hides a tooltip before it ends the presentation", async ({ page }) 
   await disableFullscreen(page);
   await openPaused(page);
   await page.keyboard.press("f");
-  await expect(page.getByRole("banner")).toBeHidden();
-  await page.locator(".counters-name .tip-anchor:visible").first().hover();
+  const projector = page.locator("[data-projector]");
+  await expect(projector).toBeVisible();
+  await page.getByRole("button", { name: "Play", exact: true }).hover();
   await expect(page.getByRole("tooltip")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("tooltip")).toBeHidden();
-  await expect(page.getByRole("banner")).toBeHidden();
+  await expect(projector).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("banner")).toBeVisible();
+  await expect(projector).toBeHidden();
 });

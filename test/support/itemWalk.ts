@@ -6,7 +6,7 @@ import { after, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
-import type { StepDirection } from "../../src/model/protocol/following/followedItem.ts";
+import type { StepDirection } from "../../src/model/protocol/steps/steps.ts";
 import { selectItemStory, selectItemSuggestion } from "../../src/view/narration/following/itemStory.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
@@ -56,7 +56,7 @@ export async function startWalk(scenario: object, id = PRODUCT) {
       await walk.look();
     },
     async step(direction: StepDirection = "next") {
-      const result = await session.stepItem(id, direction);
+      const result = await session.seekStep(direction, { item: id });
       await walk.look();
       return result === "found";
     },

@@ -20,6 +20,16 @@ function areIsolated(t: ClusterOracle, who: string): boolean {
   );
 }
 
+function findLastLeaderTerm({ events }: ClusterOracle): number {
+  return Math.max(0, ...events.map(({ fact }) => (fact.kind === "becameLeader" ? fact.term : 0)));
+}
+
+/** True if `term` had several candidates, and nobody has led since it began. */
+function wasSplit(t: ClusterOracle, term: number): boolean {
+  const starts = t.events.filter(({ fact }) => fact.kind === "electionStarted" && !fact.preVote && fact.term === term);
+  return starts.length > 1 && findLastLeaderTerm(t) < term;
+}
+
 /** Checks the words with which `sentence` says that the replica `who` has lost links. */
 function isSeparated(t: ClusterOracle, who: string, sentence: string): boolean {
   if (!isCutOff(t, who)) return false;
@@ -211,6 +221,15 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     (t, [, who = ""]) => t.member(parseFirstReplicaId(who)).status.role === "preCandidate",
   ],
   [/^The vote may be split$/, () => true],
+  [/^The vote was split in term (\d+)$/, (t, [, term]) => wasSplit(t, Number(term))],
+  [
+    /^(\d+) elections have failed, the last by a split vote$/,
+    (t, [, count]) => wasSplit(t, findLastLeaderTerm(t) + Number(count)),
+  ],
+  [
+    /^Random timeouts usually let one candidate start first$/,
+    ({ config: { electionTimeout } }) => electionTimeout.max > electionTimeout.min,
+  ],
   [/^Who (?:takes over|will it be)$/, (t) => t.leaders.every((id) => !t.isAwake(id))],
   [/^Watch them vote$/, electable],
   // Isolated, paused or competing leaders.

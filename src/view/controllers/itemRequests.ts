@@ -3,9 +3,9 @@ import type { ClientId } from "../../base/ids.ts";
 import type { Command, CommandProblem } from "../../model/protocol/commands.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { afterPreview } from "./closePreview.ts";
-import { stepItem } from "./itemSteps.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import type { AppServices } from "./services.ts";
+import { takeStep } from "./steps.ts";
 import { setDefaultQuery } from "./storefront.ts";
 import { tryCommand } from "./tryCommand.ts";
 
@@ -45,7 +45,7 @@ export async function sendItemRequest(
     return false;
   }
   if (command.kind === "write") services.store.setState({ chosenItem: command.draft.id });
-  await stepItem(services, "next");
+  await takeStep(services, "next", "item");
   return true;
 }
 

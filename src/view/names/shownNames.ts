@@ -51,6 +51,11 @@ export function nameAsMachines<Text>(describe: () => Text): Text {
   return nameWith(machineName, describe);
 }
 
+/** Calls `describe` for something in a shard that is not open, whose replicas have these names. */
+export function nameAsListed<Text>(names: readonly (string | undefined)[], describe: () => Text): Text {
+  return nameWith((id) => names[slotOf(id)], describe);
+}
+
 /** Calls `describe` for something that happened at `at`, when a replica may have been on another machine. */
 export function nameAsOf<Text>(at: number | undefined, describe: () => Text): Text {
   if (at === undefined || shown.moves.length === 0 || override === machineName) return describe();

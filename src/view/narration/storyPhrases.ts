@@ -9,7 +9,7 @@ import { formatCount, formatList, formatNames, spellCount, truncateName } from "
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 
 /** A story falls back to a shorter headline beyond this length. */
-const MAX_HEADLINE_CHARS = 60;
+export const MAX_HEADLINE_CHARS = 60;
 const MAX_NAME_CHARS = 24;
 
 /** A number as a word up to nine, then in digits: "two", "nine", "12". */

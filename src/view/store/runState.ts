@@ -40,6 +40,7 @@ import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/
 import type { Receipt, UserSearch } from "../../model/protocol/requests/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards/shards.ts";
+import type { StepOutcome } from "../../model/protocol/steps/steps.ts";
 import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { NO_OUTAGES, type OutageHistory } from "./requests/outageHistory.ts";
@@ -231,6 +232,7 @@ export interface RunState {
   /** An item that was written on both sides of the last partition. */
   readonly conflict: PartitionConflict | undefined;
   readonly followed: FollowedItem | undefined;
+  readonly stepped: StepOutcome | undefined;
   readonly receipts: readonly Receipt[];
   readonly searches: readonly UserSearch[];
   /**
@@ -293,6 +295,7 @@ export function createEmptyRunState(): RunState {
     gameDay: undefined,
     embedding: undefined,
     followed: undefined,
+    stepped: undefined,
     conflict: undefined,
     receipts: [],
     searches: [],

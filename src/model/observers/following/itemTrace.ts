@@ -1,4 +1,5 @@
 /** What is known about one item's past in one cluster. It is plain data, so that a checkpoint can copy it. */
+
 import type { ClientId, LogIndex, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type {
@@ -10,6 +11,7 @@ import type {
   SentWrite,
 } from "../../protocol/following/followedItem.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
+import type { StepPosition } from "../../protocol/steps/steps.ts";
 import type { VersionRecord } from "./versionRecords.ts";
 
 export interface LoggedWrite {
@@ -50,13 +52,6 @@ export interface TracedMessage {
   readonly key: string;
   /** True for a copy that its receiver cannot apply until a later message announces the commit. */
   readonly needsCommit: boolean;
-}
-
-/** The place of a step in the run. A fault has no event of its own, and comes after `event`. */
-export interface StepPosition {
-  readonly at: Micros;
-  readonly event: number;
-  readonly isFault: boolean;
 }
 
 export interface ItemTrace {

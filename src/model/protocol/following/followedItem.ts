@@ -1,6 +1,5 @@
 /** One item that the user follows through the cluster: its copies, its messages and the clients' operations on it. */
 import type { Address, ClientId, ReplicaId } from "../../../base/ids.ts";
-import { seconds } from "../../../base/units.ts";
 import type { ClusterEvent } from "../events/events.ts";
 import type { Item, ItemPayload } from "../item.ts";
 import type { ClientAnswer } from "../network/messages.ts";
@@ -180,8 +179,3 @@ export interface FollowedItem {
   /** The number of steps so far. */
   readonly stepCount: number;
 }
-
-/** How far ahead Next step looks. */
-export const NEXT_STEP_HORIZON = seconds(60);
-
-export type StepDirection = "next" | "back";

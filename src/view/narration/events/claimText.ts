@@ -11,7 +11,7 @@ import { formatItem } from "../itemNames.ts";
 import { describeLeaderlessClaim, isLeaderlessClaim } from "../leaderless/leaderlessClaimText.ts";
 import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 
-const SHAPE_NAMES: Readonly<Record<MessageShape, string>> = {
+export const SHAPE_NAMES: Readonly<Record<MessageShape, string>> = {
   voteRequest: "vote request",
   voteGranted: "vote",
   voteRefused: "vote rejection",

@@ -12,6 +12,7 @@ import { createCommandButton } from "../storyButtons.ts";
 import { type StoryContext, suggestWaiting } from "../storyContext.ts";
 import { formatReplicaCount, formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from "../storyPhrases.ts";
 import type { Story, StorySuggestion } from "../storyTypes.ts";
+import { explainSplitVotes } from "./splitVotes.ts";
 
 function canElect(health: ClusterHealth): boolean {
   return health.alive.some((replica) => canWinElection(health, replica));
@@ -78,6 +79,7 @@ function narrateElection(context: StoryContext): Story {
   const reelection = isRemoved
     ? `The leader ${nameOf(former)} was removed. The followers hold an election.`
     : "The replicas are electing a new leader.";
+  const splitVotes = explainSplitVotes(context);
   const choosing = isFirst ? "The replicas are electing their first leader." : reelection;
   return {
     sentence:
@@ -89,7 +91,10 @@ function narrateElection(context: StoryContext): Story {
           ),
     ...(explainSlowVotes(context) ?? {
       reason: describeCandidates(context),
-      ...suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
+      ...(splitVotes?.step
+        ? {}
+        : suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote.")),
+      ...splitVotes,
     }),
   };
 }

@@ -18,7 +18,7 @@ import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
 import { selectDrillResult } from "../../store/drillResult.ts";
 import { selectMessageDiagramSpan } from "../../store/lessons/lessonProgress.ts";
-import { hasLessonText, hidesVerdict } from "../../store/lessons/lessonText.ts";
+import { hasLessonText, hidesVerdict, showsSlides } from "../../store/lessons/lessonText.ts";
 import { isPreviewPending } from "../../store/lessons/whatIfState.ts";
 import { isShardOverview, isShardView, selectNamingKey } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -75,9 +75,9 @@ const CustomerText = lazyComponent(
   () => import("../views/cluster/storyPanel/CustomerNarration.tsx"),
   { isQuiet: true, waiting: <StoryPanel /> },
 );
-const ItemText = lazyComponent<{ readonly children: ReactNode }>(
-  "The write’s story",
-  () => import("../views/cluster/storyPanel/ItemNarration.tsx"),
+const StepText = lazyComponent<{ readonly children: ReactNode }>(
+  "The step’s story",
+  () => import("../views/cluster/storyPanel/StepNarration.tsx"),
   { isQuiet: true, waiting: <StoryPanel /> },
 );
 const ShardGrid = lazyComponent("The shard overview", () => import("../views/cluster/shards/ShardGrid.tsx"), {
@@ -123,8 +123,8 @@ const DrillText = lazyComponent("The story", () => import("../views/cluster/stor
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
   const picture = useView((state) => state.picture);
-  const isPresented = useView(({ presents }) => presents);
-  // The enlarged stage of a presentation leaves no room for a diagram beside it.
+  const isPresented = useView((state) => state.presents && hasLessonText(state));
+  // The enlarged stage of a presented lesson leaves no room for a diagram beside it.
   const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
   const isOfShards = useView(isShardOverview);
   // The selections already belong to the new shard, so its view waits for its first frame.
@@ -146,22 +146,23 @@ function MainView() {
   );
 }
 
-/** Narrates the run, the followed item or the previewed search. Lessons and presentations supply their own text. */
+/** Narrates the run, the followed item or the previewed search. Lessons and puzzles supply their own text. */
 function StageNarration() {
-  const isTaught = useView((state) => hasLessonText(state) || state.presents);
+  const isTaught = useView(hasLessonText);
   const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
   const followsItem = useView(({ followed }) => followed !== undefined);
+  const hasStepped = useView(({ stepped }) => stepped !== undefined);
   if (isTaught) return null;
-  if (isOfSearch && !isSharded && !followsDrill) return <CustomerText />;
+  if (isOfSearch && !hasStepped && !isSharded && !followsDrill) return <CustomerText />;
   const usual = followsDrill ? <DrillText /> : isSharded ? <ShardText /> : <StoryPanel />;
-  return followsItem ? <ItemText>{usual}</ItemText> : usual;
+  return followsItem || hasStepped ? <StepText>{usual}</StepText> : usual;
 }
 
-/** The random-faults badge and, in a lesson or presentation, the button that returns from one shard to the overview. */
+/** The random-faults badge and, in a lesson, the button that returns from one shard to the overview. */
 function StageTags() {
-  const isTaught = useView((state) => hasLessonText(state) || state.presents);
+  const isTaught = useView(hasLessonText);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const hasStage = useView((state) => !isShardOverview(state) && state.picture !== "spacetime");
   return (
@@ -182,26 +183,26 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
-    const { presents, picture } = state;
+    const { picture } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
-    if (presents && !isPuzzleOpen(state)) return "class";
+    if (showsSlides(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
     return picture !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
-/** Counters stand in for the verdict where the toolbar is hidden: in a presentation, and in a tablet's lesson. */
+/** Counters stand in for the verdict where the toolbar is hidden: in a lesson on a projector or tablet. */
 function VisibleCounters() {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const hasNoRoom = useMediaQuery(`${NARROW_VIEWPORT}, ${SHORT_VIEWPORT}`);
   const isWanted = useView(
-    (state) => (state.presents || (!isLarge && hasLessonText(state))) && !state.sheetOpen && !hidesVerdict(state),
+    (state) => (state.presents || !isLarge) && hasLessonText(state) && !state.sheetOpen && !hidesVerdict(state),
   );
   return isWanted && !hasNoRoom ? <PresentedCounters /> : null;
 }
 
-/** Installs the normal shortcuts. Not rendered during a presentation, which has its own. */
+/** Installs the normal shortcuts. Not rendered with a lesson's slides, which have their own. */
 function KeyboardShortcuts() {
   useKeyboardShortcuts(useServices());
   return null;
@@ -218,8 +219,9 @@ function Page({ services }: { readonly services: AppServices }) {
   const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(picture) === "spacetime";
   const hasPanel = useView((state) => state.sheetOpen) && !isPage && !isPanelCovered;
   const isPuzzle = useView(isPuzzleOpen);
-  // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
-  const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;
+  // A presented puzzle adapts the page itself.
+  const isPresented = useView((state) => state.presents) && !isPuzzle;
+  const hasSlides = useView(showsSlides);
   const isOfShards = useView(isShardOverview);
   const isBehind = useView(isPreviewPending);
   // Components that draw or cache replicas' names are mounted again when those names change.
@@ -244,7 +246,7 @@ function Page({ services }: { readonly services: AppServices }) {
       data-timeline={hasTimeline}
       data-card={hasCard ? "" : undefined}
     >
-      {isPresented ? null : <KeyboardShortcuts />}
+      {hasSlides ? null : <KeyboardShortcuts />}
       <Toolbar />
       <div className="app-middle">
         {isDrillRun && !isPresented ? <DrillRunCard /> : null}

@@ -7,6 +7,7 @@ import { FIRST_LESSON_INPUT, recordEarlyInput } from "../../../../src/view/ui/sh
 import { aConfig, healthyTrio, r1 } from "../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
+import { createSandboxScenario } from "../../../support/sandboxScenario.ts";
 import { openCounts } from "../../../support/toolbar.ts";
 
 beforeEach(mockDesktopViewport);
@@ -102,12 +103,12 @@ describe("the first screen", () => {
     const { user, session, emit } = await renderApp({ frame: healthyTrio, shows: "plain" });
     await emit({ playing: true });
     expect(screen.getByRole("button", { name: "slow" })).toBeVisible();
-    expect(screen.queryByRole("button", { name: "Step forward one event" })).toBeNull();
+    expect(screen.queryByRole("button", { name: "Step forward" })).toBeNull();
     expect(screen.queryByRole("button", { name: "Back to now" })).toBeNull();
     const end = after(healthyTrio.virtualNow, seconds(2));
     await emit({ playing: false, travelled: { ...healthyTrio.travelled, end } });
     expect(screen.getByRole("button", { name: "slow" })).toBeVisible();
-    await user.click(screen.getByRole("button", { name: "Step forward one event" }));
+    await user.click(screen.getByRole("button", { name: "Step forward" }));
     expect(session.steps).toBe(1);
     await user.click(screen.getByRole("button", { name: "Back to now" }));
     await waitFor(() => expect(session.frame.virtualNow).toBe(end));
@@ -115,7 +116,7 @@ describe("the first screen", () => {
 
   it("reveals a presentation's stale counter after the first stale answer, and keeps it when rewinding", async () => {
     const { emit, store } = await renderApp({ frame: healthyTrio, shows: "plain" });
-    act(() => store.setState({ presents: true, sheetOpen: false }));
+    act(() => store.setState({ presents: true, lesson: createSandboxScenario(), sheetOpen: false }));
     await screen.findByRole("region", { name: "Acknowledged and lost writes" });
     expect(screen.queryByRole("button", { name: /stale results$/ })).toBeNull();
     const none = { right: 0, wrong: 0, outdated: 0, missing: 0, ghost: 0, skipped: 0, empty: 0 };
@@ -136,11 +137,12 @@ describe("the first screen", () => {
 });
 
 describe("the replication mode", () => {
-  it("is chosen from a list with a digit key", async () => {
+  it("is chosen with a digit key in the cluster menu, which does not repeat the toolbar", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
     await user.keyboard("c");
     const list = within(await screen.findByRole("dialog", { name: "Cluster" }));
-    expect(list.getByRole("button", { name: /^Quorum/ })).toHaveAttribute("aria-pressed", "true");
+    expect(list.queryByRole("button", { name: /^Quorum/ })).toBeNull();
+    expect(onBar().getByRole("button", { name: /^Quorum/ })).toHaveAttribute("aria-pressed", "true");
     await user.keyboard("3");
     expect(session.commands).toEqual([{ kind: "setMode", mode: "synchronous" }]);
   });

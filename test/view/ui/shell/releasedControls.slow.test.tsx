@@ -42,7 +42,7 @@ const KEYS: Readonly<Record<string, string>> = {
 
 const FIRST_CONTROLS = [
   ...["Lessons", "Menu", /Kill the leader/, /^\d+ writes, nothing lost$/, /^Jump to a time/, "View: Cluster"],
-  ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "slow", "real", "Step back one event", "Step forward one event"],
+  ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "slow", "real", "Step back", "Step forward"],
 ];
 
 /** The other released controls, after the button that reveals them. */
@@ -93,6 +93,7 @@ it("shows every control, initially or after one click", async () => {
 it("keeps every released view in the View switcher", async () => {
   const { user } = await renderPart(<Toolbar />, { frame: healthyTrio, shows: "plain" });
   await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+  await chooseMenuItem(user, "More views");
   for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
     expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
 });

@@ -38,6 +38,8 @@ export const ACTION_IDS = [
   "slowReal",
   "step",
   "stepBack",
+  "nextEvent",
+  "previousEvent",
   "turnBefore",
   "turnAfter",
   "skipAhead",
@@ -106,8 +108,8 @@ export interface ActionRecord {
    */
   readonly keepsPage?: true | "compare";
   /**
-   * A presentation has its own keys, and ignores the action's key unless this is "keepsKey". An action is "unavailable"
-   * if it needs the toolbar, side panel or timeline, which a presentation hides.
+   * A lesson's slides have their own keys, and ignore the action's key unless this is "keepsKey". An action is "unavailable"
+   * if it needs the toolbar, side panel or timeline, which the slides hide.
    */
   readonly whenPresenting?: "keepsKey" | "unavailable";
   /** True if the key also works in an iframe, which has no room for what most actions open. */

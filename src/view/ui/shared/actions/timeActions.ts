@@ -8,11 +8,18 @@ import {
   skipCountdown,
   stepBack,
 } from "../../../controllers/seek.ts";
+import { takeStep } from "../../../controllers/steps.ts";
 import { REAL_RATE, SLOW_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { findNextCountdown } from "../../../store/controller/countdowns.ts";
 import { getLessonPauseReason } from "../../../store/lessons/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
 import { hasRun, opensDialog } from "./actionParts.ts";
 import type { ActionRecords } from "./actionTypes.ts";
+
+const AFTER_FIRST_EVENT = {
+  isAllowed: (state: ViewState): boolean => hasRun(state) && (state.counters?.eventsProcessed ?? 0) > 0,
+  notAllowedReason: "The run is at its start.",
+};
 
 export const TIME_ACTIONS = {
   playPause: {
@@ -26,21 +33,35 @@ export const TIME_ACTIONS = {
     perform: (services) => (getLatestState(services).playing ? services.session.pause() : services.session.play()),
   },
   step: {
-    name: "Step forward one event",
+    name: "Step forward",
     key: ".",
     group: "Time",
-    help: { description: "Process the next event", synonyms: [] },
+    help: { description: "Go to the next change, and say what happened", synonyms: ["next"] },
+    isAllowed: hasRun,
+    whyBlocked: getLessonPauseReason,
+    perform: (services) => takeStep(services, "next"),
+  },
+  stepBack: {
+    name: "Step back",
+    key: ",",
+    group: "Time",
+    help: { description: "Return to the previous change", synonyms: ["rewind"] },
+    ...AFTER_FIRST_EVENT,
+    perform: (services) => takeStep(services, "back"),
+  },
+  nextEvent: {
+    name: "Step forward one event",
+    group: "Time",
+    help: { description: "Process the next event, even an invisible one", synonyms: [] },
     isAllowed: hasRun,
     whyBlocked: getLessonPauseReason,
     perform: ({ session }) => session.step(),
   },
-  stepBack: {
+  previousEvent: {
     name: "Step back one event",
-    key: ",",
     group: "Time",
-    help: { description: "Return to the previous event", synonyms: ["rewind"] },
-    isAllowed: (state) => hasRun(state) && (state.counters?.eventsProcessed ?? 0) > 0,
-    notAllowedReason: "The run is at its start.",
+    help: { description: "Return to the previous event", synonyms: [] },
+    ...AFTER_FIRST_EVENT,
     perform: stepBack,
   },
   turnBefore: {

@@ -15,7 +15,7 @@ import { errorMessage } from "../../../../base/formatText.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../../model/protocol/session.ts";
-import { controllerStories } from "../../../narration/lazyStories.ts";
+import { controllerStories, regionStories } from "../../../narration/lazyStories.ts";
 import { createFrameApplier } from "../../../store/applyFrame.ts";
 import { selectFollowedId } from "../../../store/following/followedItem.ts";
 import { FrameCollector } from "../../../store/frameCollector.ts";
@@ -23,7 +23,7 @@ import type { FrameSource } from "../../../store/frameSource.ts";
 import type { ViewStore } from "../../../store/viewStore.ts";
 import { REDUCED_MOTION_QUERY } from "../browser/reducedMotion.ts";
 import { retryWithBackoff } from "../browser/retry.ts";
-import { createStepTween, isItemStep, type StepTween } from "./stepTween.ts";
+import { createStepTween, isStep, type StepTween } from "./stepTween.ts";
 
 /** The clock and timers of the browser, which tests replace. */
 export interface FrameClock {
@@ -134,6 +134,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
   const collector = new FrameCollector();
   const apply = createFrameApplier(store);
   let storyRequest: Promise<void> | undefined;
+  let regionRequest: Promise<void> | undefined;
   let isPulling = false;
   let isStopped = false;
   let wasSought = false;
@@ -155,7 +156,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     const { latest = frame } = frames;
     const soughtBefore = wasSought;
     wasSought = didSeek(latest, frame);
-    return showsCommand(latest, frame) || (wasSought && !soughtBefore) || isItemStep(latest, frame);
+    return showsCommand(latest, frame) || (wasSought && !soughtBefore) || isStep(latest, frame);
   };
 
   const flushToStore = () => {
@@ -191,6 +192,8 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       // A new state object makes the components select their story again.
       if (frame.controller !== undefined && storyRequest === undefined)
         storyRequest = retryWithBackoff(controllerStories.load).then(() => store.setState({}));
+      if (frame.config.cluster.regions.length > 0 && regionRequest === undefined)
+        regionRequest = retryWithBackoff(regionStories.load).then(() => store.setState({}));
       collector.add(frame);
       const now = clock.now();
       const updatesStore =

@@ -2,7 +2,7 @@
 import { micros } from "../../../../base/units.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 
-const EVENT_TWEEN_MS = 160;
+const CLUSTER_TWEEN_MS = 160;
 /** Long enough to follow a labelled message along a whole link. */
 const ITEM_TWEEN_MS = 500;
 
@@ -13,11 +13,16 @@ export interface StepTween {
 }
 
 /** True if the run has moved to the followed item's next or previous step. */
-export function isItemStep({ followed: before }: Frame, { followed: now }: Frame): boolean {
+function isItemStep({ followed: before }: Frame, { followed: now }: Frame): boolean {
   return now?.isAtStep === true && before?.id === now.id && Math.abs(before.stepCount - now.stepCount) === 1;
 }
 
-/** Returns undefined unless the frames are one event or one step of the followed item apart. */
+/** True if a step has led from one frame to the other. */
+export function isStep(before: Frame, now: Frame): boolean {
+  return isItemStep(before, now) || (now.stepped !== undefined && before.runHash !== now.runHash);
+}
+
+/** Returns undefined unless the frames are one event or one step apart. */
 export function createStepTween(before: Frame | undefined, now: Frame): StepTween | undefined {
   if (before === undefined || before.runId !== now.runId || before.playing || now.playing) return undefined;
   if (before.travelled.branch !== now.travelled.branch || before.virtualNow === now.virtualNow) return undefined;
@@ -31,13 +36,16 @@ export function createStepTween(before: Frame | undefined, now: Frame): StepTwee
       return { ...earlier, travelled: now.travelled, virtualNow: micros(Math.round(earlier.virtualNow + passed)) };
     },
   });
-  if (!isItemStep(before, now))
+  if (!isStep(before, now))
     return later.counters.eventsProcessed - earlier.counters.eventsProcessed === 1
-      ? moveUntil(later.virtualNow, EVENT_TWEEN_MS)
+      ? moveUntil(later.virtualNow, CLUSTER_TWEEN_MS)
       : undefined;
   // A timeout may follow long after the last message, which would then only flash by.
-  const labelled = earlier.flights.filter(({ id }) => earlier.followed?.messages.some(({ flight }) => flight === id));
-  const end = Math.min(later.virtualNow, Math.max(...labelled.map(({ deliverAt }) => deliverAt)));
+  const isOfItem = now.stepped === undefined;
+  const moving = [earlier.flights, ...((!isOfItem && earlier.shardFlights) || [])]
+    .flat()
+    .filter(({ id }) => !isOfItem || earlier.followed?.messages.some(({ flight }) => flight === id));
+  const end = Math.min(later.virtualNow, Math.max(...moving.map(({ deliverAt }) => deliverAt)));
   // A command takes effect one microsecond after a step, which moves nothing.
-  return end > earlier.virtualNow + 1 ? moveUntil(end, ITEM_TWEEN_MS) : undefined;
+  return end > earlier.virtualNow + 1 ? moveUntil(end, isOfItem ? ITEM_TWEEN_MS : CLUSTER_TWEEN_MS) : undefined;
 }

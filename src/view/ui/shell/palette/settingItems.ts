@@ -6,10 +6,10 @@ import type { Rules } from "../../../../model/protocol/config/config.ts";
 import type { Feature } from "../../../../model/protocol/config/featureTable.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import { selectSupports, selectUnsupportedReason } from "../../../store/featureSupport.ts";
+import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { hasPresenterControls } from "../../shared/actions/actionAvailability.ts";
 import { UNAVAILABLE } from "../../shared/actions/unavailableReasons.ts";
 import {
   CONTROLLER_FIELDS,
@@ -41,6 +41,14 @@ const SETTINGS: readonly Setting[] = [
   ],
   ["Network latency", "How long messages take", ["delay", "jitter", "bandwidth"]],
   ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "elections", "votingRules"],
+  [
+    "One entry per message",
+    "Send log entries one by one",
+    ["Figure 8", "batch"],
+    "noPuzzle",
+    "elections",
+    "votingRules",
+  ],
   ["Heartbeat", "How often the leader contacts its followers", ["interval"], "elections"],
   [
     PLACEMENT_FIELD.label,
@@ -108,7 +116,7 @@ function getUnavailableReason(needs: readonly Requirement[], state: ViewState): 
   if (needs.includes("noPuzzle") && isPuzzleOpen(state)) return UNAVAILABLE.puzzle;
   const missing = needs.filter((need) => need !== "noPuzzle").find((feature) => !selectSupports(state, feature));
   if (missing !== undefined) return selectUnsupportedReason(state, missing);
-  if (hasPresenterControls(state)) return UNAVAILABLE.presenting;
+  if (showsSlides(state)) return UNAVAILABLE.presenting;
   return isShardOverview(state) ? UNAVAILABLE.shardOverview : undefined;
 }
 

@@ -92,7 +92,7 @@ describe("playback controls", () => {
 
   it("steps one event", async () => {
     const { user, session } = await showHistory();
-    await user.click(screen.getByRole("button", { name: "Step forward one event" }));
+    await user.click(screen.getByRole("button", { name: "Step forward" }));
     expect(session.steps).toBe(1);
   });
 

@@ -1,22 +1,17 @@
 /** The refresh interval. It cannot change during a run, so the same events are replayed with the new value. */
 import { type Micros, micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
+import { replayWithSetting } from "./replayWithSetting.ts";
 
 const COMMON_INTERVALS = [ZERO, millis(200), seconds(1), seconds(5), seconds(30)];
 
 function replayWithInterval(services: AppServices, refreshInterval: Micros): Promise<void> {
   const setting =
     refreshInterval === 0 ? "no refresh interval" : `a refresh every ${describeDuration(refreshInterval)}`;
-  return rewriteRun(services, (inputs) => ({
-    inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, refreshInterval } } },
-    name: `With ${setting}`,
-    tellsAnew: true,
-    says: (kept) => `The same events were replayed with ${setting}. The earlier run is kept as “${kept}”.`,
-  }));
+  return replayWithSetting(services, { refreshInterval }, setting);
 }
 
 export function RefreshField({ config }: { readonly config: RunConfig }) {

@@ -1,5 +1,6 @@
 /** Switches for Raft's safety rules, so that the user can see what breaks without each one. */
 
+import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { plural } from "../../../../../base/formatText.ts";
 import { featureOfRule } from "../../../../../model/protocol/config/commandFeatures.ts";
@@ -13,9 +14,11 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { labelRule } from "../../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
+import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { replayWithSetting } from "./replayWithSetting.ts";
 import { SettingsSection } from "./SettingsSection.tsx";
 
 export type RuleNotes = readonly (readonly [rule: keyof Rules, note: string])[];
@@ -71,6 +74,24 @@ export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; read
   ));
 }
 
+/** A new leader sends its no-op together with any older entries, which hides what the commit rule is for. */
+function SingleEntrySwitch({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
+  const services = useServices();
+  const isOffered = useView((state) => !isPuzzleOpen(state));
+  const change = (isOn: boolean): Promise<void> =>
+    isOn
+      ? replayWithSetting(services, { entriesPerMessage: 1 }, "one entry per message")
+      : replayWithSetting(services, { entriesPerMessage: undefined }, "batches of entries");
+  return isOffered ? (
+    <SwitchField
+      label="one entry per message"
+      note="On: an old entry travels without the new leader’s no-op, as Figure 8 needs. Changing this replays the run."
+      on={cluster.entriesPerMessage === 1}
+      onChange={(isOn) => void change(isOn)}
+    />
+  ) : null;
+}
+
 /** Includes a button that selects the simplified elections found in most tutorials. */
 export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
@@ -88,6 +109,7 @@ export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfi
     <SettingsSection title="Safety rules" summary={summarizeRuleChanges(notes, rules) ?? "standard"}>
       <p className="note">Turning a rule off voids its guarantee for the rest of the run.</p>
       <RuleSwitches notes={notes} rules={rules} />
+      {notes.length < RULE_NOTES.length ? null : <SingleEntrySwitch cluster={cluster} />}
       {notes.length < RULE_NOTES.length ? null : <Button onClick={() => void tutorial()}>Textbook elections</Button>}
     </SettingsSection>
   );

@@ -1,8 +1,8 @@
-/** The buttons that step through the followed item's events, below a suggestion if its write is stuck. */
+/** The buttons that step through the run. For a followed item, they stand below a suggestion if its write is stuck. */
 import { type ReactNode, useRef } from "react";
-import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/following/followedItem.ts";
+import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { stepItem } from "../../../../controllers/itemSteps.ts";
+import { type StepSubject, takeStep } from "../../../../controllers/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { formatShortDuration } from "../../../../store/format.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
@@ -28,11 +28,14 @@ function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   );
 }
 
-export function StepControls(): ReactNode {
+export function StepControls({ subject = "cluster" }: { readonly subject?: StepSubject }): ReactNode {
+  const isOfItem = subject === "item";
   const services = useServices();
   const isPlaying = useView(({ playing }) => playing);
-  const isAtEnd = useView(hasNoNextStep);
-  const canGoBack = useView(({ followed }) => (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0));
+  const isAtEnd = useView((state) => (isOfItem ? hasNoNextStep(state) : state.stepped?.isAtEnd));
+  const canGoBack = useView(({ followed, virtualNow }) =>
+    isOfItem ? (followed?.stepCount ?? 0) > (followed?.isAtStep ? 1 : 0) : virtualNow > 0,
+  );
   const playPause = useAction("playPause");
   const next = useRef<HTMLButtonElement>(null);
   return (
@@ -40,12 +43,12 @@ export function StepControls(): ReactNode {
       <p className={isAtEnd ? "note" : "only-read"} role="status">
         {isAtEnd ? `There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
-      <Suggestion onDone={() => next.current?.focus()} />
+      {isOfItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
       <div className="row">
-        <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void stepItem(services, "back")}>
+        <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void takeStep(services, "back", subject)}>
           Back
         </Button>
-        <Button ref={next} className="grow" kind="main" onClick={() => void stepItem(services, "next")}>
+        <Button ref={next} className="grow" kind="main" onClick={() => void takeStep(services, "next", subject)}>
           Next step
         </Button>
         <Button onClick={playPause.perform}>{isPlaying ? "Pause" : "Play"}</Button>

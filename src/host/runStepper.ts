@@ -1,0 +1,135 @@
+/** Finds the steps of the open run, and adds to frames what is known about the last step and the followed item. */
+import { deepEqual } from "../base/equality.ts";
+import { type Micros, ZERO } from "../base/units.ts";
+import type { Timeline } from "../model/history/checkpointTimeline.ts";
+import { StepTracer } from "../model/observers/steps/stepTracer.ts";
+import type { DatasetContent } from "../model/protocol/dataset.ts";
+import type { Frame } from "../model/protocol/frame.ts";
+import type { RunInputs, SeekDestination } from "../model/protocol/session.ts";
+import type {
+  ClusterScope,
+  ClusterStep,
+  StepDirection,
+  StepOutcome,
+  StepScope,
+} from "../model/protocol/steps/steps.ts";
+import { ItemFollower, type ShownMoment } from "./itemFollower.ts";
+import type { RealClock } from "./realClock.ts";
+import { findHorizon, findStep, type ShardStep, type StepSearch, type StepSource } from "./stepSearch.ts";
+
+/** How long a frame waits for the followed item. A longer wait is split over frames that lack the item. */
+const FOLLOW_BUDGET_MS = 250;
+
+export interface StepRequest {
+  readonly shown: ShownMoment;
+  readonly direction: StepDirection;
+  readonly scope: StepScope;
+  readonly limit: Micros;
+  /** The checkpoints of the open run. */
+  readonly timeline: Timeline;
+}
+
+export interface StepPlan {
+  readonly to: SeekDestination;
+  readonly step?: ClusterStep;
+}
+
+function toDestination({ shard, at, event, isFault }: ShardStep): SeekDestination {
+  return isFault ? at : { shard, event };
+}
+
+function isSameMoment(a: ShownMoment | undefined, b: ShownMoment): boolean {
+  return a?.inputs === b.inputs && deepEqual(a.moment, b.moment);
+}
+
+function traceCluster(timeline: Timeline, scope: ClusterScope): StepSource<ClusterStep> {
+  return {
+    timeline,
+    watch: (run) => {
+      const tracer = new StepTracer(run, scope);
+      return () => tracer.read();
+    },
+  };
+}
+
+export class RunStepper {
+  readonly #clock: RealClock;
+  readonly #getDataset: (inputs: RunInputs) => DatasetContent;
+  #follower: ItemFollower | undefined;
+  /** Where the last step led. */
+  #last: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
+  /** Where the user began to step. Back stops there too, although it may lie between two steps. */
+  #origin: ShownMoment["moment"] | undefined;
+  /** Where Next step last found nothing. */
+  #end: (ShownMoment & { readonly scope: StepScope }) | undefined;
+
+  constructor(clock: RealClock, getDataset: (inputs: RunInputs) => DatasetContent) {
+    this.#clock = clock;
+    this.#getDataset = getDataset;
+  }
+
+  /** Undefined if the playhead should stay. */
+  async plan({ shown, direction, scope, limit, timeline }: StepRequest): Promise<StepPlan | undefined> {
+    const { inputs, moment } = shown;
+    if (direction === "next" && deepEqual(this.#findEndedScope(shown), scope)) return undefined;
+    this.#end = undefined;
+    const search: StepSearch = { dataset: this.#getDataset(inputs), clock: this.#clock, moment, direction, limit };
+    const plan =
+      "item" in scope
+        ? await this.#planItemStep(scope.item, inputs, search)
+        : await this.#planClusterStep(traceCluster(timeline, scope), shown, search);
+    if (plan !== undefined || direction === "back") return plan;
+    if (limit <= findHorizon(inputs, moment)) return "item" in scope ? undefined : { to: limit };
+    this.#end = { ...shown, scope };
+    return undefined;
+  }
+
+  async #planItemStep(id: string, inputs: RunInputs, search: StepSearch): Promise<StepPlan | undefined> {
+    const step = await findStep(this.#getFollower(id, inputs).traceSteps(inputs), search);
+    return step && { to: toDestination(step) };
+  }
+
+  async #planClusterStep(
+    source: StepSource<ClusterStep>,
+    shown: ShownMoment,
+    search: StepSearch,
+  ): Promise<StepPlan | undefined> {
+    const step = await findStep(source, search);
+    const plan = step && { to: toDestination(step), step };
+    if (!isSameMoment(this.#last, shown)) this.#origin = search.direction === "next" ? shown.moment : undefined;
+    if (search.direction === "next" || shown.moment.events === 0) return plan;
+    const origin = this.#origin;
+    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && origin.at < shown.moment.at;
+    return isBetween ? { to: origin } : (plan ?? { to: ZERO });
+  }
+
+  /** Call this before the first frame at the plan's destination. */
+  arrive({ step }: StepPlan, shown: ShownMoment): void {
+    this.#last = { ...shown, step };
+  }
+
+  annotate(frame: Frame, capture: () => ShownMoment, followedId: string | undefined): Frame {
+    if (followedId === undefined || frame.failure !== undefined) this.#follower = undefined;
+    if (frame.failure !== undefined || (frame.playing && followedId === undefined)) return frame;
+    const shown = capture();
+    const ended = this.#findEndedScope(shown);
+    const step = isSameMoment(this.#last, shown) ? this.#last?.step : undefined;
+    const isAtEnd = ended !== undefined && "shard" in ended;
+    const stepped: StepOutcome | undefined = !frame.playing && (step || isAtEnd) ? { step, isAtEnd } : undefined;
+    if (followedId === undefined) return { ...frame, stepped };
+    const item = this.#getFollower(followedId, shown.inputs).describe(shown, FOLLOW_BUDGET_MS);
+    const followed: Frame["followed"] =
+      item && deepEqual(ended, { item: followedId }) ? { ...item, isAtEnd: true } : item;
+    return { ...frame, stepped, followed, isTracing: followed === undefined };
+  }
+
+  #findEndedScope(shown: ShownMoment): StepScope | undefined {
+    return isSameMoment(this.#end, shown) ? this.#end?.scope : undefined;
+  }
+
+  #getFollower(id: string, inputs: RunInputs): ItemFollower {
+    if (!this.#follower?.serves(id, inputs))
+      this.#follower = new ItemFollower(id, inputs, this.#getDataset(inputs), this.#clock);
+    return this.#follower;
+  }
+}

@@ -1,0 +1,80 @@
+/** Finds the step before or after the shown moment on a copy of the open run. A tracer decides what a step is. */
+import { after, earlier, type Micros, micros } from "../base/units.ts";
+import { capturePosition, everyFewEvents, getShard, type Run, type RunPosition } from "../model/cluster/run.ts";
+import type { Timeline } from "../model/history/checkpointTimeline.ts";
+import { Replay } from "../model/history/replay.ts";
+import { monitorOf } from "../model/observers/monitor.ts";
+import type { DatasetContent } from "../model/protocol/dataset.ts";
+import type { RunMoment } from "../model/protocol/session.ts";
+import { NEXT_STEP_HORIZON, type StepDirection, type StepPosition } from "../model/protocol/steps/steps.ts";
+import type { RealClock } from "./realClock.ts";
+import { advanceInSlices } from "./timeSlices.ts";
+
+export interface ShardStep extends StepPosition {
+  readonly shard: number;
+}
+
+export interface StepSource<Step extends ShardStep> {
+  readonly timeline: Timeline;
+  /** Starts observing a run of the timeline. The result lists the known steps in order, between any two events. */
+  readonly watch: (run: Run) => () => readonly Step[];
+}
+
+export interface StepSearch {
+  readonly dataset: DatasetContent;
+  readonly clock: RealClock;
+  readonly moment: RunMoment;
+  readonly direction: StepDirection;
+  /** A step at this time or later is not found. */
+  readonly limit: Micros;
+}
+
+/** Back crosses any gap between the user's commands, so Next step has to cross it too. */
+export function findHorizon({ commands }: Timeline["inputs"], { at }: RunMoment): Micros {
+  return after(micros(Math.max(at, commands.findLast(({ script }) => script !== true)?.at ?? 0)), NEXT_STEP_HORIZON);
+}
+
+/** A seek applies all faults of an instant before its first event, in every shard. They are therefore one step. */
+function orderSteps<Step extends ShardStep>(steps: readonly Step[]): readonly Step[] {
+  return steps
+    .toSorted((a, b) => a.at - b.at || Number(b.isFault) - Number(a.isFault))
+    .filter(({ isFault, at }, index, all) => !isFault || all[index - 1]?.at !== at);
+}
+
+function isAhead({ isFault, at, shard, event }: ShardStep, position: RunPosition): boolean {
+  return isFault ? at > position.at : event > getShard(position, shard).event;
+}
+
+export async function findStep<Step extends ShardStep>(
+  { timeline, watch }: StepSource<Step>,
+  { dataset, clock, moment, direction, limit }: StepSearch,
+): Promise<Step | undefined> {
+  const { inputs } = timeline;
+  // The previous step may lie before the last checkpoint, so each further attempt begins twice as far back.
+  for (let latestStart: number = moment.at; ; ) {
+    const replay = timeline.replayTo(moment, undefined, ({ at }) => at < latestStart);
+    const { run } = replay;
+    const start = capturePosition(run);
+    for (const { state } of run.clusters) monitorOf(state).endWaiting();
+    const readSteps = watch(run);
+    await advanceInSlices(clock, (shouldStop) => replay.advance(shouldStop));
+    const shown = capturePosition(run);
+    if (direction === "next") {
+      const listAhead = (): readonly Step[] => readSteps().filter((step) => isAhead(step, shown) && step.at < limit);
+      const hasFound = (): boolean => listAhead().some(({ at }) => at < run.at);
+      const isDone = everyFewEvents(hasFound);
+      const ahead = new Replay(inputs, dataset, earlier(findHorizon(inputs, moment), limit), run);
+      await advanceInSlices(clock, (shouldStop) => ahead.advance(() => isDone() || shouldStop()) || hasFound());
+      return orderSteps(listAhead())[0];
+    }
+    const steps = orderSteps(readSteps());
+    const last = steps.at(-1);
+    // A command takes effect one microsecond after an event, which leaves the picture of that step.
+    const previous =
+      last !== undefined && last.at + 1 >= shown.at && last.event === getShard(shown, last.shard).event
+        ? steps.at(-2)
+        : last;
+    if (previous !== undefined || start.totalEvents === 0) return previous;
+    latestStart = 2 * start.at - moment.at;
+  }
+}

@@ -1,0 +1,100 @@
+/** Finds what one event did to a replica, by comparing the replica with a note of its earlier state. */
+import type { Address, LogIndex, ReplicaId } from "../../../base/ids.ts";
+import { NEVER } from "../../../base/units.ts";
+import { type AnyReplica, hasLog } from "../../cluster/replicaRuntime.ts";
+import type { InFlightMessage } from "../../cluster/world.ts";
+import { summarizeMessage } from "../../protocol/network/messageSummary.ts";
+import { type Message, shapeOf } from "../../protocol/network/messages.ts";
+import { countVotesToElect } from "../../protocol/replication/quorumRules.ts";
+import type { CheckedState, StepRecord } from "../../protocol/replication/replicaWork.ts";
+import type { ReplicaInput } from "../../protocol/replication/step.ts";
+import type { ClusterStep, CountedEntry, LogStep, StepMessage } from "../../protocol/steps/steps.ts";
+import { effectiveMembers } from "../../replica/configurations.ts";
+import { storedIndex } from "../../replica/diskSync.ts";
+import { logEnd, termAt } from "../../replica/log.ts";
+import type { ReplicaState } from "../../replica/state.ts";
+
+export interface ReplicaNote {
+  readonly state: CheckedState;
+  readonly matchIndexes: ReadonlyMap<Address, LogIndex>;
+  readonly inboxDepth: number;
+  readonly nextInput: ReplicaInput | undefined;
+  readonly deferred: AnyReplica["deferred"];
+}
+
+function pickState({ role, currentTerm, commitIndex, lastApplied }: CheckedState): CheckedState {
+  return { role, currentTerm, commitIndex, lastApplied };
+}
+
+export function noteReplica(replica: AnyReplica): ReplicaNote {
+  return {
+    state: pickState(replica),
+    matchIndexes: new Map(hasLog(replica) ? replica.peers.map(({ id, matchIndex }) => [id, matchIndex]) : []),
+    inboxDepth: replica.inbox.length,
+    nextInput: replica.inbox[0]?.input,
+    deferred: [...replica.deferred],
+  };
+}
+
+/** A process that has just started has no followers and no queue. */
+export function noteStart(status: CheckedState): ReplicaNote {
+  return { state: pickState(status), matchIndexes: new Map(), inboxDepth: 0, nextInput: undefined, deferred: [] };
+}
+
+export function toStepMessage(peer: Address, message: Message): StepMessage {
+  return { peer, shape: shapeOf(message), content: summarizeMessage(message) };
+}
+
+function countEntry(leader: ReplicaState, before: ReplicaNote): CountedEntry | undefined {
+  const { id, peers, commitIndex, log } = leader;
+  const confirmer = peers.find((peer) => peer.matchIndex > (before.matchIndexes.get(peer.id) ?? peer.matchIndex));
+  const index = commitIndex > before.state.commitIndex ? commitIndex : confirmer?.matchIndex;
+  if (index === undefined) return undefined;
+  const copies = [{ id, matchIndex: storedIndex(leader) }, ...peers];
+  const holders: ReplicaId[] = copies.filter(({ matchIndex }) => matchIndex >= index).map((copy) => copy.id);
+  return { index, term: termAt(log, index), holders: holders.sort((a, b) => a - b) };
+}
+
+function examineLog(replica: ReplicaState, before: ReplicaNote, record: StepRecord, received?: StepMessage): LogStep {
+  const { voters, outgoing } = effectiveMembers(replica);
+  const content = received?.content;
+  return {
+    before: before.state,
+    after: pickState(replica),
+    votedFor: replica.votedFor,
+    votes: replica.votes.length,
+    votesNeeded: outgoing === undefined ? countVotesToElect(voters.length) : undefined,
+    logEnd: logEnd(replica.log),
+    appended: record.effects
+      .flatMap((effect) => (effect.kind === "persist" && effect.change.kind === "append" ? effect.change.entries : []))
+      .map(({ term, index }) => ({ term, logIndex: index })),
+    termAtPrevious: content?.kind === "appendEntries" ? termAt(replica.log, content.prevLogIndex) : undefined,
+    counted: replica.role === "leader" ? countEntry(replica, before) : undefined,
+    hasResetTimer: replica.electionTimerSetAt === record.at && replica.electionDeadline < NEVER,
+  };
+}
+
+/** Call this right after the replica has processed the event. */
+export function examineReplica(
+  replica: AnyReplica,
+  before: ReplicaNote,
+  record: StepRecord,
+  flight: InFlightMessage | undefined,
+): Partial<ClusterStep> {
+  const { timer, effects } = record;
+  const reports = effects.flatMap((effect) => (effect.kind === "report" ? effect.event.kind : []));
+  const input = timer === "work" && !reports.includes("readsExpired") ? before.nextInput : flight;
+  const received = input?.kind === "message" ? toStepMessage(input.from, input.message) : undefined;
+  if (replica.inbox.length > before.inboxDepth || reports.includes("inboxFull"))
+    return { received, queued: replica.conditions.paused ? "paused" : "busy" };
+  const held = replica.deferred
+    .flatMap((work) => (before.deferred.some((old) => old.effects === work.effects) ? [] : work.effects))
+    .flatMap((effect) => (effect.kind === "send" ? toStepMessage(effect.to, effect.message) : []));
+  if (hasLog(replica)) return { timer, received, held, log: examineLog(replica, before, record, received) };
+  const stored = effects.flatMap((effect) =>
+    effect.kind === "persist" && effect.change.kind === "versions" && effect.change.held.length > 0
+      ? effect.change.id
+      : [],
+  );
+  return { timer, received, held, storedItems: new Set(stored).size };
+}

@@ -1,0 +1,120 @@
+/**
+ * Finds the events of a run that change its picture. An event is judged on its own, so the tracer can start from any
+ * checkpoint, and both directions stop at the same events.
+ */
+import { type Address, CONTROLLER, isReplica, type ReplicaId, slotOf } from "../../../base/ids.ts";
+import type { LocalCluster, Run } from "../../cluster/run.ts";
+import type { ClusterState } from "../../cluster/state.ts";
+import type { InFlightMessage } from "../../cluster/world.ts";
+import { linkKey } from "../../network/network.ts";
+import type { Command } from "../../protocol/commands.ts";
+import { type ClusterEvent, isKeyEvent } from "../../protocol/events/events.ts";
+import type { MessageShape } from "../../protocol/network/messages.ts";
+import type { ClusterScope, ClusterStep, StepMessage } from "../../protocol/steps/steps.ts";
+import { addObserver } from "../combineObservers.ts";
+import { examineReplica, noteReplica, noteStart, toStepMessage } from "./replicaStep.ts";
+
+type OpenStep = ClusterStep & { readonly sent: StepMessage[]; readonly facts: ClusterEvent[] };
+
+/** These commands only cause an event, which is the step. */
+const REQUEST_COMMANDS: readonly Command["kind"][] = ["write", "read", "search", "retry", "timeOut"];
+
+/** Their arrival is worth a step even if the receiver does nothing. */
+const NOTABLE_SHAPES: readonly MessageShape[] = ["voteRequest", "voteGranted", "voteRefused", "entries", "write"];
+
+function isTurningPoint(event: ClusterEvent): boolean {
+  const { fact } = event;
+  if (fact.kind === "commandDone") return !REQUEST_COMMANDS.includes(fact.command.kind);
+  return isKeyEvent(event) || fact.kind === "controllerStopped" || fact.kind === "controllerResumed";
+}
+
+function changesData({ log, storedItems = 0 }: ClusterStep): boolean {
+  if (log === undefined) return storedItems > 0;
+  const { before, after, appended, counted } = log;
+  return (
+    appended.length > 0 ||
+    counted !== undefined ||
+    before.currentTerm !== after.currentTerm ||
+    before.lastApplied !== after.lastApplied
+  );
+}
+
+function changesPicture(step: ClusterStep, isOverview: boolean): boolean {
+  const { actor, received, sent, held = [], facts, queued } = step;
+  if (facts.some(isTurningPoint)) return true;
+  if (actor === undefined) return false;
+  const isDrawn = ({ peer }: StepMessage): boolean => !isOverview || (isReplica(actor) && isReplica(peer));
+  if (sent.some(isDrawn) || (!isOverview && changesData(step))) return true;
+  if (received === undefined || !isDrawn(received)) return false;
+  return (
+    queued !== undefined ||
+    held.length + facts.length > 0 ||
+    changesData(step) ||
+    NOTABLE_SHAPES.includes(received.shape)
+  );
+}
+
+function findObstacle(
+  { network, members, controller }: ClusterState,
+  { from, to }: InFlightMessage,
+): StepMessage["obstacle"] {
+  if (isReplica(to) ? members[slotOf(to)]?.alive === false : to === CONTROLLER && controller?.status === "down")
+    return "down";
+  return network.links.get(linkKey(from, to))?.cut ? "cut" : undefined;
+}
+
+export class StepTracer {
+  readonly #scope: ClusterScope;
+  readonly #steps: ClusterStep[] = [];
+  /** The latest event. Observers are called before its effects, so it is judged only when the next one begins. */
+  #open: OpenStep | undefined;
+  #isAwaited = false;
+
+  constructor({ clusters }: Run, scope: ClusterScope) {
+    this.#scope = scope;
+    for (const [shard, cluster] of clusters.entries())
+      if ((scope.shard ?? shard) === shard) this.#observe(cluster, shard);
+  }
+
+  /** The steps so far. Call this only between events. */
+  read(): readonly ClusterStep[] {
+    const open = this.#open;
+    this.#open = undefined;
+    if (open !== undefined && (this.#isAwaited || changesPicture(open, this.#scope.shard === undefined)))
+      this.#steps.push(open);
+    return this.#steps;
+  }
+
+  #observe({ state, replicas }: LocalCluster, shard: number): void {
+    const notes = new WeakMap([...replicas.values()].map((replica) => [replica, noteReplica(replica)]));
+    const begin = (actor: Address | undefined, flight?: InFlightMessage, details?: Partial<ClusterStep>): OpenStep => {
+      this.read();
+      const position = { shard, at: state.now, event: state.counters.eventsProcessed, isFault: actor === undefined };
+      const received = flight && toStepMessage(flight.from, flight.message);
+      this.#isAwaited = flight !== undefined && flight.id === this.#scope.flight;
+      this.#open = { ...position, actor, received, ...details, sent: [], facts: [] };
+      return this.#open;
+    };
+    const findOpen = (): OpenStep | undefined =>
+      this.#open?.shard === shard && this.#open.at === state.now ? this.#open : undefined;
+    const noteMessage = (flight: InFlightMessage): void => {
+      const open = findOpen();
+      if (open?.actor === flight.from && flight.sentAt >= open.at)
+        open.sent.push({ ...toStepMessage(flight.to, flight.message), obstacle: findObstacle(state, flight) });
+    };
+    addObserver(state, {
+      replica: (id: ReplicaId, record, flight) => {
+        const [replica, member] = [replicas.get(id), state.members[slotOf(id)]];
+        if (replica === undefined || member === undefined) return;
+        begin(id, flight, examineReplica(replica, notes.get(replica) ?? noteStart(member.status), record, flight));
+        notes.set(replica, noteReplica(replica));
+      },
+      client: (id, { input }, flight) => begin(id, flight, { isNewRequest: input.kind === "ask" }),
+      controllerReceived: (flight) =>
+        begin(CONTROLLER, flight, { queued: state.controller?.status === "paused" ? "paused" : undefined }),
+      sent: noteMessage,
+      lost: noteMessage,
+      fact: (event) => (findOpen() ?? begin(undefined)).facts.push(event),
+    });
+  }
+}

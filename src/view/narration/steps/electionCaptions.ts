@@ -1,0 +1,121 @@
+/** The captions of the steps of a Raft election. A refusal names the numbers that were compared. */
+import { plural } from "../../../base/formatText.ts";
+import { compareVersions } from "../../../model/protocol/item.ts";
+import type { RequestVote, VoteRefusal, VoteReply } from "../../../model/protocol/network/messages.ts";
+import { shownName } from "../../names/shownNames.ts";
+import { nameReplicas } from "../following/captionPhrases.ts";
+import { describeNewTerm, describeObstacles, findFact, type LogContext, type Sentences } from "./stepPhrases.ts";
+
+const LOG_RULE = "A candidate's log must be at least as up to date as the voter's.";
+
+function describeTally({ who, log: { votes, votesNeeded, after } }: LogContext): string {
+  const noun = after.role === "preCandidate" ? "pre-vote" : "vote";
+  return `${who} has ${plural(votes, noun)}${votesNeeded === undefined ? "" : ` and needs ${votesNeeded}`}.`;
+}
+
+function narrateRefusal({ who, sender, log, step }: LogContext, request: RequestVote, reason: VoteRefusal): Sentences {
+  const { logEnd, votedFor, after } = log;
+  const refuses = `${who} refuses, because`;
+  switch (reason) {
+    case "logBehind":
+      return logEnd.term === request.lastLogTerm
+        ? [`${refuses} its log ends at ${logEnd.logIndex} and ${sender}'s at ${request.lastLogIndex}.`, LOG_RULE]
+        : [`${refuses} its last log term is ${logEnd.term} and ${sender}'s ${request.lastLogTerm}.`, LOG_RULE];
+    case "alreadyVoted": {
+      const choice = votedFor === undefined || votedFor === step.actor ? "itself" : shownName(votedFor);
+      return [
+        `${who} refuses ${sender}, because it voted for ${choice} in term ${request.term}.`,
+        "A replica votes once in each term.",
+        after.role === "candidate" && "If no candidate gets a majority, the vote is split.",
+      ];
+    }
+    case "staleTerm":
+      return [
+        `${refuses} it is in term ${after.currentTerm} and ${sender} asks for ${request.term}.`,
+        "A request for an older term is always refused.",
+      ];
+    case "leaderAlive":
+      return [
+        `${who} refuses ${sender}, because it ${after.role === "leader" ? "is the leader" : "recently heard a leader"}.`,
+        "Pre-vote keeps a candidate from deposing a leader that still works.",
+      ];
+    case "quarantined":
+      return [
+        `${who} refuses ${sender}, because its own log is corrupt.`,
+        "It cannot vote until a leader has repaired the log.",
+      ];
+  }
+}
+
+function narrateVoteRequest(context: LogContext, request: RequestVote): Sentences | undefined {
+  const { who, sender, step, log, config } = context;
+  const refusal = findFact(step, "voteRefused");
+  if (refusal !== undefined) return [...narrateRefusal(context, request, refusal.reason), describeNewTerm(context)];
+  if (findFact(step, "voteGranted") === undefined)
+    return [
+      `${who} ignores ${sender}'s vote request.`,
+      config.rules.checkQuorum && "With check-quorum, a replica ignores candidates while it leads or hears a leader.",
+    ];
+  const isBehind = compareVersions({ term: request.lastLogTerm, logIndex: request.lastLogIndex }, log.logEnd) < 0;
+  const comparison =
+    request.lastLogTerm === log.logEnd.term
+      ? `${sender}'s log ends at ${request.lastLogIndex} and ${who}'s at ${log.logEnd.logIndex}`
+      : `${sender}'s last log term is ${request.lastLogTerm} and ${who}'s ${log.logEnd.term}`;
+  return [
+    `${who} ${request.preVote ? "would vote" : "votes"} for ${sender} in term ${request.term}.`,
+    `${comparison}, ${isBehind ? "but the log check is off" : `so ${sender} is not behind`}.`,
+    describeNewTerm(context),
+  ];
+}
+
+function narrateVoteReply(context: LogContext, { granted, preVote, term, refusal }: VoteReply): Sentences {
+  const { who, sender, log } = context;
+  const { role, currentTerm } = log.after;
+  const isOpen = role === (preVote ? "preCandidate" : "candidate");
+  const isOld = granted && term !== currentTerm + (preVote ? 1 : 0);
+  const outcome = role === "leader" ? `${who} is already the leader.` : "That round of voting is over.";
+  return [
+    `${who} receives ${sender}'s ${granted ? `${preVote ? "pre-" : ""}vote` : "refusal"}.`,
+    describeNewTerm(context) ?? (isOpen && !isOld ? describeTally(context) : outcome),
+    isOpen && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
+  ];
+}
+
+function narrateCandidacy(context: LogContext, term: number, isPreVote: boolean): Sentences {
+  const { who, sender, step, log } = context;
+  const rest = [describeTally(context), ...describeObstacles(step)];
+  const failure = log.before.role === "candidate" && `${who} did not win term ${log.before.currentTerm}.`;
+  if (isPreVote)
+    return [
+      `${who} has timed out, and asks whether it could win.`,
+      `It starts term ${term} only if a majority would vote for it.`,
+      ...rest,
+    ];
+  const causes: Partial<Record<string, string>> = {
+    voteReply: "has won the pre-vote",
+    timeoutNow: `takes over from ${sender}`,
+  };
+  const cause = causes[step.received?.content.kind ?? ""] ?? "has timed out";
+  return [`${who} ${cause}, and asks for votes.`, failure, `It starts term ${term} and votes for itself.`, ...rest];
+}
+
+export function narrateElectionStep(context: LogContext): Sentences | undefined {
+  const { who, step, log, config } = context;
+  const [victory, start] = [findFact(step, "becameLeader"), findFact(step, "electionStarted")];
+  if (
+    victory !== undefined &&
+    victory.votes.length > 0 &&
+    config.controller === undefined &&
+    !findFact(step, "promoted")
+  )
+    return [
+      `${who} wins term ${victory.term}, and becomes the leader.`,
+      `It has ${victory.votes.length === 1 ? "its own vote" : `the votes of ${nameReplicas(victory.votes.toSorted((a, b) => a - b))}`}.`,
+      log.appended[0] && `It begins the term with entry ${log.appended[0].logIndex}, a no-op.`,
+      ...describeObstacles(step),
+    ];
+  if (start !== undefined) return narrateCandidacy(context, start.term, start.preVote);
+  const content = step.received?.content;
+  if (content?.kind === "requestVote") return narrateVoteRequest(context, content);
+  return content?.kind === "voteReply" ? narrateVoteReply(context, content) : undefined;
+}

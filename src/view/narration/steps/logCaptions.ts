@@ -1,0 +1,131 @@
+/** The captions of the steps in which a leader replicates its log. A refusal names the numbers that were compared. */
+import { plural } from "../../../base/formatText.ts";
+import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
+import type { AppendReply } from "../../../model/protocol/network/messages.ts";
+import type { CountedEntry, StepMessage } from "../../../model/protocol/steps/steps.ts";
+import { nameReplicas } from "../following/captionPhrases.ts";
+import {
+  describeNewTerm,
+  describeObstacles,
+  describeSending,
+  findFact,
+  type LogContext,
+  nameEntries,
+  nameMessage,
+  type Sentences,
+} from "./stepPhrases.ts";
+
+type Append = Extract<MessageSummary, { kind: "appendEntries" }>;
+
+const MATCH_RULE = "A follower takes entries only if its log has the leader's previous entry.";
+
+function nameAppended({ log: { appended } }: LogContext): string | undefined {
+  const [first, last] = [appended[0], appended.at(-1)];
+  return first && last && nameEntries(first.logIndex, last.logIndex);
+}
+
+function describeOutput({ who, step }: LogContext): readonly string[] {
+  return [...describeSending(who, step.sent), ...describeObstacles(step)];
+}
+
+function narrateRefusal(context: LogContext, request: Append, reply: AppendReply): Sentences {
+  const { who, sender, log, config } = context;
+  const { prevLogIndex, prevLogTerm, term } = request;
+  const refuses = `${who} refuses ${sender}, because`;
+  if (term < reply.term && config.rules.rejectStaleTerms)
+    return [
+      `${refuses} it is in term ${reply.term} and ${sender} in ${term}.`,
+      "A leader of an older term is refused.",
+    ];
+  if (log.termAtPrevious !== undefined && log.termAtPrevious !== prevLogTerm)
+    return [
+      `${who} refuses, because its entry ${prevLogIndex} has term ${log.termAtPrevious} and ${sender}'s ${prevLogTerm}.`,
+      MATCH_RULE,
+    ];
+  if (reply.needsSnapshot) return [`${refuses} it has no log to continue.`, "It needs a snapshot."];
+  if (prevLogIndex > log.logEnd.logIndex)
+    return [`${refuses} its log ends at ${log.logEnd.logIndex}, before ${prevLogIndex}.`, MATCH_RULE];
+  return [`${refuses} it has compacted entry ${prevLogIndex}.`, "Only later entries can be compared."];
+}
+
+function narrateAppend(context: LogContext, received: StepMessage, request: Append): Sentences {
+  const { who, sender, step, log } = context;
+  const reply = [...step.sent, ...(step.held ?? [])]
+    .map(({ content }) => content)
+    .find((one) => one.kind === "appendReply");
+  const newTerm = describeNewTerm(context);
+  if (reply?.success === false) return [...narrateRefusal(context, request, reply), newTerm];
+  const [stored, rollback] = [nameAppended(context), findFact(step, "rolledBack")];
+  const isApplying = log.after.lastApplied > log.before.lastApplied;
+  const applied = `${who} applies its log up to entry ${log.after.lastApplied}.`;
+  const rest = [newTerm, findFact(step, "leaderHeard") && `${who} now follows ${sender}.`];
+  if (rollback !== undefined)
+    return [
+      `${who} replaces its ${nameEntries(rollback.from, rollback.to)} with ${sender}'s ${stored}.`,
+      `${who}'s entry ${rollback.from} had another term than the leader's, and the leader's log wins.`,
+      rollback.undone > 0 && `${who} undoes ${plural(rollback.undone, "applied entry", "applied entries")}.`,
+      ...rest,
+    ];
+  if (stored !== undefined)
+    return [`${who} stores ${stored} from ${sender}.`, ...rest, isApplying && applied, ...describeOutput(context)];
+  if (isApplying) return [applied, `${sender} has told it that entry ${log.after.lastApplied} is committed.`, ...rest];
+  return [
+    `${who} receives ${nameMessage(received)} from ${sender}.`,
+    ...rest,
+    request.entries.length > 0 && `${who}'s log does not change.`,
+    log.hasResetTimer && `${who} restarts its election timer.`,
+    ...describeOutput(context),
+  ];
+}
+
+function narrateCount(context: LogContext, { index, term, holders }: CountedEntry): Sentences {
+  const { who, sender, log, config } = context;
+  const { commitIndex, currentTerm } = log.after;
+  const copies =
+    holders.length > 0 && `It counts ${holders.length === 1 ? "a copy" : "copies"} on ${nameReplicas(holders)}.`;
+  const isOld = term !== undefined && term < currentTerm;
+  if (commitIndex > log.before.commitIndex)
+    return [
+      `${who} commits its log up to entry ${index}.`,
+      copies,
+      isOld &&
+        !config.rules.commitCurrentTermOnly &&
+        `The entry is from the older term ${term}, but the rule against that is off.`,
+      ...describeOutput(context),
+    ];
+  const waiting =
+    isOld && config.rules.commitCurrentTermOnly
+      ? `An entry of term ${term} commits only together with one of term ${currentTerm}.`
+      : "The entry is not committed yet.";
+  return [
+    `${who} learns that ${sender} has entry ${index}.`,
+    copies,
+    index > commitIndex ? waiting : "The entry is already committed.",
+    ...describeOutput(context),
+  ];
+}
+
+export function narrateLogStep(context: LogContext): Sentences | undefined {
+  const { who, sender, step, log } = context;
+  const { received } = step;
+  const stored = nameAppended(context);
+  if (received?.content.kind === "appendEntries") return narrateAppend(context, received, received.content);
+  if (received?.content.kind === "writeRequest" && stored !== undefined)
+    return [
+      `${who} appends ${sender}'s write to its log as ${stored}.`,
+      log.after.commitIndex === log.logEnd.logIndex && "It commits the entry at once.",
+      ...describeOutput(context),
+    ];
+  if (
+    received?.content.kind === "appendReply" &&
+    !received.content.success &&
+    step.sent.some(({ peer }) => peer === received.peer)
+  )
+    return [
+      `${who} is refused by ${sender}, and tries again.`,
+      "A leader looks for the last entry on which the two logs agree.",
+      ...describeOutput(context),
+    ];
+  const isCounting = received?.shape === "accepted" || log.after.commitIndex > log.before.commitIndex;
+  return log.counted !== undefined && isCounting ? narrateCount(context, log.counted) : undefined;
+}

@@ -1,0 +1,134 @@
+/** The headline after a step through the whole cluster. */
+import { plural } from "../../../base/formatText.ts";
+import { isClient } from "../../../base/ids.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
+import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
+import { machineName, shardName } from "../../../model/protocol/shards/shards.ts";
+import type { ClusterStep } from "../../../model/protocol/steps/steps.ts";
+import { nameAsListed } from "../../names/shownNames.ts";
+import { getEventContext } from "../../store/clusterKind.ts";
+import { formatAddress } from "../../store/format.ts";
+import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { describeEvent, getEventImportance, type NarrationContext } from "../events/eventText.ts";
+import { createCaption } from "../following/captionPhrases.ts";
+import { explainSplitVotes } from "../replication/splitVotes.ts";
+import { createStoryContext } from "../storyContext.ts";
+import { MAX_HEADLINE_CHARS } from "../storyPhrases.ts";
+import type { Story } from "../storyTypes.ts";
+import { narrateElectionStep } from "./electionCaptions.ts";
+import { narrateLogStep } from "./logCaptions.ts";
+import {
+  describeObstacles,
+  describeSending,
+  findFact,
+  nameMessage,
+  type Sentences,
+  type StepContext,
+} from "./stepPhrases.ts";
+
+/** The captions of elections and logs tell these facts in their own words. */
+const RETOLD_FACTS: readonly ClusterEvent["fact"]["kind"][] = [
+  "electionStarted",
+  "voteGranted",
+  "voteRefused",
+  "steppedDown",
+  "leaderHeard",
+  "rolledBack",
+];
+
+/** The other refusals of clients are reported as facts. */
+const REFUSAL_REASONS: Partial<Record<ClientAnswer["kind"], string>> = {
+  tooFewFollowers: "Too few followers answer the leader.",
+  noMetadataLeader: "The coordinator cannot reach a leader of the metadata.",
+  undecided: "Too few replicas confirmed the write in time.",
+};
+
+/** Says what arrived and what leaves, which is true of any step. */
+function narrateTraffic({ step, who, sender }: StepContext): Sentences {
+  const { actor, received, sent, queued, storedItems = 0, timer, isNewRequest } = step;
+  const stored = storedItems > 0 && `${who} stores a new version of ${plural(storedItems, "item")}.`;
+  const sending = describeSending(who, sent);
+  const [refusal] = sent.flatMap(
+    ({ content }) => (content.kind === "clientReply" && REFUSAL_REASONS[content.answer]) || [],
+  );
+  const rest = [refusal, ...describeObstacles(step)];
+  if (received === undefined) {
+    const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
+    const cause =
+      timer === "heartbeat"
+        ? "Its heartbeat timer has fired."
+        : timer === "release" && "It has finished a piece of work or a disk sync.";
+    const [first = stored || `${who} updates its state.`, ...others] = sending;
+    return [first, ...others, ...rest, cause, isRetry && "It is still trying to complete an earlier request."];
+  }
+  const message = `${nameMessage(received)} from ${sender}`;
+  if (queued !== undefined) return [`${who} is ${queued}, and queues ${message}.`];
+  return [`${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`, stored, ...sending, ...rest];
+}
+
+/** "r1 steps down: it has seen term 3" becomes two sentences, so that the first can be a headline. */
+function describeFact(event: ClusterEvent, context: NarrationContext): readonly string[] {
+  const text = describeEvent(event, context);
+  const [, start, reason] = /^([^:]*): ((?:it|its|no|nothing|too|the|a) .*)$/.exec(text) ?? [];
+  return reason === undefined ? [`${text}.`] : [`${start}.`, `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`];
+}
+
+function isLoss({ fact }: ClusterEvent): boolean {
+  return fact.kind === "writeLost" || fact.kind === "verdictBroken";
+}
+
+function narrateStep(step: ClusterStep, config: ClusterConfig, narration: NarrationContext): Sentences {
+  const { actor, received, log, facts, held = [] } = step;
+  const describe = (events: readonly ClusterEvent[]): string[] =>
+    events.flatMap((event) => describeFact(event, narration));
+  if (actor === undefined) {
+    const [first = "", ...others] = describe(facts);
+    return first.length <= MAX_HEADLINE_CHARS ? [first, ...others] : ["The cluster changes.", first, ...others];
+  }
+  const context: StepContext = {
+    step,
+    config,
+    who: formatAddress(actor),
+    sender: formatAddress(received?.peer ?? actor),
+  };
+  const election = log && narrateElectionStep({ ...context, log });
+  const specific = election ?? (log && narrateLogStep({ ...context, log }));
+  const [headline, ...reasons] = specific ?? narrateTraffic(context);
+  const isRetold = ({ fact: { kind } }: ClusterEvent): boolean =>
+    kind === "becameLeader" ? election !== undefined : specific !== undefined && RETOLD_FACTS.includes(kind);
+  const untold = facts.filter((event) => !isRetold(event) && !isLoss(event));
+  const losses = describe(facts.filter(isLoss));
+  const delay = held.length > 0 && "What it has to send waits for its processor or disk.";
+  const [news, ...details] = describe(
+    untold.toSorted((a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn")),
+  );
+  const isNewsFirst =
+    news !== undefined && (specific === undefined || untold.some((event) => getEventImportance(event) === "turn"));
+  if (!isNewsFirst) return [headline, ...losses, ...reasons, delay, news];
+  const hasTraffic = received !== undefined || step.sent.length > 0;
+  return news.length <= MAX_HEADLINE_CHARS
+    ? [news, ...losses, ...details, hasTraffic && headline, ...reasons, delay]
+    : [headline, ...losses, news, ...details, ...reasons, delay];
+}
+
+/** Undefined unless a step has led to the shown moment. */
+export function selectStepStory(state: ViewState): Story | undefined {
+  const { stepped, config, sharded } = state;
+  if (stepped === undefined || config === undefined) return undefined;
+  const { step } = stepped;
+  if (step === undefined) return createCaption("The cluster is idle.");
+  const narrate = (): Sentences => narrateStep(step, config.cluster, getEventContext(state));
+  if (!isShardOverview(state)) {
+    if (step.shard !== getShownShard(state)) return undefined;
+    const [headline, ...reasons] = narrate();
+    const isRetry = step.log?.before.role === "candidate" && findFact(step, "electionStarted") !== undefined;
+    const split = isRetry ? explainSplitVotes(createStoryContext(state, config)) : undefined;
+    return createCaption(headline, ...(split ? [split.reason] : reasons));
+  }
+  const names = sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
+  const [headline, ...reasons] = nameAsListed(names, narrate);
+  const story = createCaption(headline, ...reasons);
+  return step.isFault ? story : { ...story, reason: `This is shard ${shardName(step.shard)}. ${story.reason}`.trim() };
+}

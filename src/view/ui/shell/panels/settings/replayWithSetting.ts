@@ -1,0 +1,18 @@
+/** Changes a setting that is fixed during a run, by replaying the same commands with the new value. */
+import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
+import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
+import type { AppServices } from "../../../shared/hooks/appContext.ts";
+
+/** `setting` completes "replayed with". */
+export function replayWithSetting(
+  services: AppServices,
+  change: Partial<ClusterConfig>,
+  setting: string,
+): Promise<void> {
+  return rewriteRun(services, (inputs) => ({
+    inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, ...change } } },
+    name: `With ${setting}`,
+    tellsAnew: true,
+    says: (kept) => `The same events were replayed with ${setting}. The earlier run is kept as “${kept}”.`,
+  }));
+}

@@ -1,0 +1,120 @@
+// Steps through random faults in every type of cluster, and checks each picture and caption.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { clientId, replicaIds } from "../../../../src/base/ids.ts";
+import { millis } from "../../../../src/base/units.ts";
+import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
+import type { Frame } from "../../../../src/model/protocol/frame.ts";
+import { machineName } from "../../../../src/model/protocol/shards/shards.ts";
+import { getEventContext } from "../../../../src/view/store/clusterKind.ts";
+import { caseCount } from "../../../support/cases.ts";
+import { createPicker, type Pick } from "../../../support/seededPicker.ts";
+import { createStepOracle } from "../../../support/stepClaims.ts";
+import { startStepWalk } from "../../../support/stepWalk.ts";
+
+const STEPS = 200;
+const shards = { count: 2, machines: 5 };
+const CLUSTERS = {
+  async: { cluster: { mode: "async" } },
+  quorum: { cluster: { mode: "quorum", readPolicy: "quorum" } },
+  "sync and slow disks": { cluster: { mode: "sync", fsyncTime: "2ms" } },
+  "pre-vote": { cluster: { rules: { preVote: true, checkQuorum: true } } },
+  "a controller": { cluster: { mode: "sync", controller: {} } },
+  "no leader": { cluster: { mode: "leaderless", writeQuorum: 2 } },
+  "an opened shard": { cluster: { mode: "async" }, shards },
+  "an overview": { cluster: { mode: "quorum" }, shards },
+  "a leaderless overview": { cluster: { mode: "leaderless" }, shards },
+};
+
+function pickFault(pick: Pick, replicas: number): UserCommand {
+  const [replicaId, other] = [pick(...replicaIds(replicas)), pick(...replicaIds(replicas))];
+  return pick<UserCommand>(
+    { kind: "crash", replicaId, silent: pick(true, false) },
+    { kind: "timeOut", replicaId },
+    { kind: pick("restart", "pause", "wipe"), replicaId },
+    { kind: "slow", replicaId, factor: 5 },
+    { kind: "cut", from: replicaId, to: other },
+    { kind: "partition", groups: [[replicaId, clientId(pick(1, 2, 3))]] },
+  );
+}
+
+/** What the stage draws, apart from everything that the clock alone moves. */
+function summarizePicture(
+  { flights, shardFlights, replicas, cuts, clients, sharded, virtualNow }: Frame,
+  isOverview: boolean,
+) {
+  const messages = (isOverview ? (shardFlights ?? []) : [flights]).map((all) =>
+    all.filter(({ lostAt, deliverAt }) => (lostAt ?? deliverAt) >= virtualNow).map(({ id }) => id),
+  );
+  if (isOverview) return JSON.stringify([messages, sharded?.machines, sharded?.shards.map(({ copies }) => copies)]);
+  const states = replicas.map(({ alive, status, queueDepth }) => [
+    ...[alive, status.role, status.currentTerm, status.commitIndex, status.lastApplied, status.digest],
+    ...[status.conditions, status.inboxDepth, queueDepth],
+  ]);
+  return JSON.stringify([messages, states, cuts, clients]);
+}
+
+describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => {
+  const seeds = Array.from({ length: caseCount(12, 1) }, (_, at) => 100 * name.length + at);
+  it.each(seeds)(
+    "changes the picture, tells the truth, and can be reversed (seed %i)",
+    { timeout: 120_000 },
+    async (seed) => {
+      const pick = createPicker(seed);
+      const [replicas, isOverview] = [pick(3, 3, 5), name.endsWith("overview")];
+      const workload = { clients: 3, writesPerSecond: pick(5, 15), searchesPerSecond: 2, readsPerSecond: 2 };
+      const view = isOverview ? "overview" : Number("shards" in scenario);
+      const walk = await startStepWalk(
+        { ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } },
+        view,
+      );
+      for (let round = 0; round < 4; round += 1) {
+        for (const pause of [pick(7, 60), pick(150, 450)]) {
+          await walk.give(pickFault(pick, replicas));
+          await walk.wait(pause);
+        }
+        if (walk.frame.cuts.length > 0) await walk.give({ kind: "heal" });
+        for (const replicaId of replicaIds(replicas))
+          await walk.give({ kind: "restart", replicaId }, { kind: "resume", replicaId });
+        await walk.wait(80);
+      }
+      await walk.session.seek(millis(pick(1_990, 2_300)));
+      await walk.step();
+
+      const oracle = createStepOracle((await walk.session.inputs()).inputs);
+      const [hashes, problems] = [[] as string[], new Set<string>()];
+      while (hashes.length < STEPS) {
+        const before = walk.frame;
+        hashes.push(before.runHash);
+        expect(await walk.step()).toBe(true);
+        const { frame, caption } = walk;
+        const step = present(frame.stepped?.step, "a step");
+        const names =
+          frame.sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
+        const found = oracle(step, names, getEventContext(walk.store.getState()))(caption);
+        if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
+        if (present(walk.story, "a caption").sentence.length > 60) found.push("too long");
+        for (const problem of found) problems.add(`${problem} <${caption}>`);
+      }
+      expect([...problems]).toEqual([]);
+      for (const hash of hashes.reverse()) {
+        await walk.step("back");
+        expect(walk.frame.runHash).toBe(hash);
+      }
+    },
+  );
+});
+
+it("finds a wrong name, a wrong number and an unknown sentence in a caption", async () => {
+  const walk = await startStepWalk({ cluster: { leader: "r1" } });
+  await walk.give(
+    ...replicaIds(2)
+      .slice(1)
+      .map((replicaId) => ({ kind: "timeOut", replicaId }) as const),
+  );
+  await walk.stepUntil(/r3 votes for r2 in term 2/);
+  const oracle = createStepOracle((await walk.session.inputs()).inputs);
+  const listFalse = oracle(present(walk.frame.stepped?.step, "a step"), [], getEventContext(walk.store.getState()));
+  expect(listFalse(walk.caption)).toEqual([]);
+  expect(listFalse("r3 votes for r1 in term 2. r3 adopts term 3. r3 is happy.")).toHaveLength(3);
+});
