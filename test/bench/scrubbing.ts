@@ -109,7 +109,10 @@ async function placeOf(page: Page): Promise<(share: number) => { readonly x: num
 /** Milliseconds from choosing a view until it shows the run. */
 async function openView(page: Page, title: string): Promise<number> {
   await page.getByRole("button", { name: /^View: / }).click();
-  await page.getByRole("menuitemradio", { name: new RegExp(`^${title}`) }).click();
+  const entry = page.getByRole("menuitemradio", { name: new RegExp(`^${title}`) });
+  await page.getByRole("menu").waitFor();
+  if (!(await entry.isVisible())) await page.getByRole("menuitem", { name: "More views" }).click();
+  await entry.click();
   const opened = await page.waitForFunction((name) => {
     const diagram = document.querySelector(".diagram[aria-busy=false]");
     const isShown =

@@ -33,10 +33,8 @@ test("a translated page keeps updating its story and keeps the focus there", { t
   await expect(step).toHaveText(/^«Restart r1»/);
   await expect(page.locator(".only-read[aria-live]")).toHaveText(/r[23] is the new leader.*\?/);
   await page.keyboard.press("c");
-  await page
-    .getByRole("dialog")
-    .getByRole("button", { name: /^«Asynchronous»/ })
-    .click();
+  await expect(page.getByRole("dialog").getByRole("button", { name: /^«Sharded cluster»/ })).toBeFocused();
+  await page.keyboard.press("1");
   await expect(page.locator(".bar-settings [aria-pressed=true]")).toHaveText(/^«Async/);
 });
 

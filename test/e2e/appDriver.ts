@@ -530,6 +530,9 @@ export function viewEntry(page: Page, title: string): Locator {
 
 export async function chooseView(page: Page, title: string): Promise<void> {
   await openViewMenu(page);
+  const more = page.getByRole("menuitem", { name: "More views" });
+  await expect(more).toBeVisible();
+  if (!(await viewEntry(page, title).isVisible())) await more.click();
   await viewEntry(page, title).click();
   await expect(page.getByRole("menu")).toHaveCount(0);
 }

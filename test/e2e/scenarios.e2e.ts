@@ -28,8 +28,8 @@ test("the catalog offers every lesson, and each opens as a run of its own that c
   await expect(catalog.getByRole("listitem")).toHaveCount(catalogEntries.length);
   await catalog.getByRole("button", { name: "Start: Quorums across two zones" }).click();
   await expect(replicas(page)).toHaveCount(5);
-  await expect(page.getByRole("img", { name: "Region east: r1, r2, r3" })).toBeVisible();
-  await expect(page.getByRole("img", { name: "Region west: r4, r5" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Region east: r1, r2, r3" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Region west: r4, r5" })).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(replicas(page)).toHaveCount(3);
 });

@@ -113,6 +113,7 @@ for (const { kind, file, views, everyCommit = views, tag = [] } of CLUSTERS) {
   }) => {
     await openCluster(page, file);
     await viewSwitcher(page).click();
+    await page.getByRole("menuitem", { name: "More views" }).click();
     for (const name of VIEW_NAMES.filter((other) => !views.includes(other))) {
       await expect(viewEntry(page, titleOf(name))).toBeDisabled();
       // A reason is a sentence, and a description is not.

@@ -23,6 +23,11 @@ export async function chooseFromMainMenu(user: UserEvent, ...path: MenuPath): Pr
 
 export async function chooseView(user: UserEvent, title: string): Promise<void> {
   await user.click(screen.getByRole("button", { name: /^View: / }));
-  await user.click(await screen.findByRole("menuitemradio", { name: (text) => text.startsWith(title) }));
+  const name = (text: string) => text.startsWith(title);
+  await screen.findByRole("menu");
+  if (screen.queryByRole("menuitemradio", { name }) === null) await chooseMenuItem(user, "More views");
+  const item = await screen.findByRole("menuitemradio", { name });
+  act(() => item.focus());
+  await user.keyboard("{Enter}");
   await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
 }

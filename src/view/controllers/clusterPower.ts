@@ -1,6 +1,7 @@
 /** Powers the whole cluster off or on: every replica or machine, and the controller. */
 import { listPowerCommands, type PowerState } from "../store/faults/powerCommands.ts";
-import { dispatchCommand, getLatestState } from "./dispatchCommand.ts";
+import { getLatestState } from "./dispatchCommand.ts";
+import { dispatchTogether } from "./dispatchTogether.ts";
 import type { AppServices } from "./services.ts";
 
 const NOTICES: Readonly<Record<PowerState, string>> = {
@@ -9,17 +10,10 @@ const NOTICES: Readonly<Record<PowerState, string>> = {
 };
 
 export async function setClusterPower(services: AppServices, power: PowerState): Promise<void> {
-  const state = getLatestState(services);
-  const [first, ...more] = listPowerCommands(state, power);
-  if (first === undefined) return;
-  // A playing run would advance between the commands, and the survivors could react.
-  await services.session.pause();
-  await dispatchCommand(services, first, {
-    more,
+  await dispatchTogether(services, listPowerCommands(getLatestState(services), power), {
     name: `Power ${power}`,
     says: NOTICES[power],
     isRouted: true,
     resume: "whenPresenting",
   });
-  if (state.playing) await services.session.play();
 }

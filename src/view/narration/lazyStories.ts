@@ -2,3 +2,4 @@
 import { lazyModule } from "../../base/lazyModules.ts";
 
 export const controllerStories = lazyModule(() => import("./controller/controllerBased.ts"));
+export const regionStories = lazyModule(() => import("./faults/regionLossStory.ts"));

@@ -10,7 +10,7 @@ import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { describeNprobe } from "./events/commandText.ts";
 import { narratePowerOutage } from "./faults/allDownStory.ts";
-import { controllerStories } from "./lazyStories.ts";
+import { controllerStories, regionStories } from "./lazyStories.ts";
 import { narrateLeaderlessCluster } from "./leaderless/leaderless.ts";
 import { narrateMembershipChange } from "./membership/membershipChangeStories.ts";
 import { narrateMembershipOutcome } from "./membership/membershipOutcomeStories.ts";
@@ -73,9 +73,14 @@ const cache = new WeakMap<StoryState, Story>();
 
 /** Returns the current story, memoized on the identity of `facts`. */
 export function selectStory(facts: StoryState): Story {
-  const story = cache.get(facts) ?? buildStory(facts);
+  const story = cache.get(facts) ?? nameLostRegions(buildStory(facts), facts);
   if (story !== LOADING_STORY) cache.set(facts, story);
   return story;
+}
+
+function nameLostRegions(story: Story, facts: StoryState): Story {
+  if (story === LOADING_STORY || story === COMPUTING_STORY) return story;
+  return regionStories.loaded?.withRegionLoss(story, facts) ?? story;
 }
 
 function buildStory(facts: StoryState): Story {

@@ -129,4 +129,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group" | "controller" | "metadata" | "modes" | "currentBranch">>;
+  Partial<Pick<ViewState, "sharded" | "group" | "groups" | "controller" | "metadata" | "modes" | "currentBranch">>;

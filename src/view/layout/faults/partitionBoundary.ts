@@ -70,7 +70,11 @@ export function computePartitionBoundary(
   // With few clients in columns, try to keep each on its own side of the line.
   const isFew = fit.seating === "columns" && fit.shops.length < CLIENT_COLUMNS_THRESHOLD;
   const around = isFew ? bandOf({ ...fit, seating: "between" }) : undefined;
-  const band = fit.shape === "row" ? undefined : (around ?? bandOf(fit));
+  // The line runs between the regions' boxes if it can, and otherwise through them.
+  const band =
+    fit.shape === "row"
+      ? undefined
+      : (around ?? bandOf(fit) ?? (fit.regionBoxes && bandOf({ ...fit, regionBoxes: undefined })));
   const marked = band === undefined ? cut : cut.filter(isClientLink);
   const marks = marked.flatMap((link) => markAcross(link, band?.width ?? width, taken));
   return { lines: [], width, ...band, marks };
@@ -100,6 +104,10 @@ function continuousBoundary(
       on(sideOf(stand.replicaId), pointsAround(stand, (stand.own ?? sizes).reach, SAMPLE_SPACING)),
     ),
     ...(fit.controller ? on(sideOf(CONTROLLER), outline(fit.controller)) : []),
+    ...(fit.regionBoxes ?? []).flatMap(({ replicas, box }) => {
+      const [side, ...others] = new Set(replicas.map(sideOf));
+      return side === undefined || others.length > 0 ? [] : on(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
+    }),
     ...cards.flatMap((card) => on(sideOf(card.owner.replicaId), outline(card))),
     ...shops.flatMap((shop) => on(sideOf(shop.owner.replicaId), clientBoxes(shop).flatMap(outline))),
     ...ways.flatMap(({ side, pieces }) => pieces.flatMap(({ a, b }) => on(side, pointsAlong([a, b], SAMPLE_SPACING)))),

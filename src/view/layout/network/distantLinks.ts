@@ -2,6 +2,7 @@
 import { type Address, isClient } from "../../../base/ids.ts";
 import { after, ZERO } from "../../../base/units.ts";
 import { type Box, centreOf } from "../geometry.ts";
+import type { RegionBox } from "../stage/fitToViewport.ts";
 import { type Obstacles, withBoxes } from "../stage/freeSpace.ts";
 import type { StageInput, StageMembers } from "../stage/stageInput.ts";
 import { type DistanceLabels, type LinkLayout, placeLinkLabel } from "./linkLabels.ts";
@@ -40,24 +41,38 @@ export function withDistantLinks(
   return { distant, taken };
 }
 
+function listBorders(box: Box): readonly Box[] {
+  return [0, 1].flatMap((side) => [
+    { ...box, x: box.x + side * box.width, width: 0 },
+    { ...box, y: box.y + side * box.height, height: 0 },
+  ]);
+}
+
 /**
- * Assigns round-trip times to inter-region links. For each pair of regions, labels the shortest link that has space.
+ * Assigns round-trip times to inter-region links. For each pair of regions, labels the shortest link that has space,
+ * outside the boxes if possible, and else clear of their borders.
  */
 export function placeRegionDistances(
   links: readonly DrawnLink[],
   members: StageMembers,
   around: Obstacles,
+  regions: readonly RegionBox[],
 ): DistanceLabels {
   const distant = new Map<DrawnLink, Partial<LinkLayout>>();
+  const boxes = regions.map(({ box }) => box);
   let taken = around;
   for (const { between, roundTrip: gap } of members.gaps ?? []) {
     const ends = between.map((at) => new Set<Address>(members.regions?.[at]?.replicas));
     const joining = links.filter(({ from, to }) => ends.every((region) => region.has(from) || region.has(to)));
+    joining.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path));
+    for (const link of joining) distant.set(link, { gap });
     let told: Box | undefined;
-    for (const link of joining.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
-      const box = told === undefined ? placeLinkLabel(link.path, taken) : undefined;
-      distant.set(link, box ? { gap, tellsGap: true, labelAt: centreOf(box), hasRateRoom: false } : { gap });
-      told ??= box;
+    for (const avoided of [boxes, boxes.flatMap(listBorders), []]) {
+      for (const link of joining) {
+        if (told !== undefined) break;
+        told = placeLinkLabel(link.path, withBoxes(taken, avoided));
+        if (told) distant.set(link, { gap, tellsGap: true, labelAt: centreOf(told), hasRateRoom: false });
+      }
     }
     taken = withBoxes(taken, [told]);
   }

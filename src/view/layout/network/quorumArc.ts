@@ -5,7 +5,7 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import { replicationDelays } from "../../../model/protocol/network/roundTrips.ts";
-import { boxCentredAt, distance, type Point } from "../geometry.ts";
+import { boxCentredAt, distance, encloses, overlapArea, type Point } from "../geometry.ts";
 import { countLinksUnder, isBoxFree } from "../stage/freeSpace.ts";
 import type { StageLayout } from "../stage/stageLayout.ts";
 
@@ -84,7 +84,12 @@ function labelCentre(end: Point, width: number, onwards: Point): Point {
   return { x: end.x + (right / far) * (width / 2 + 8), y: end.y + (down / far) * 18 };
 }
 
-function costOf({ taken, replicas }: StageLayout, points: readonly Point[], label: Point, width: number): number {
+function costOf(
+  { taken, replicas, regions }: StageLayout,
+  points: readonly Point[],
+  label: Point,
+  width: number,
+): number {
   const box = boxCentredAt(label, { width, height: 22 });
   if (!isBoxFree(box, taken)) return COST.hidden;
   const covered = points.filter(
@@ -93,5 +98,8 @@ function costOf({ taken, replicas }: StageLayout, points: readonly Point[], labe
   // Prefer an arc close to a replica.
   const middle = points[STEPS / 2] ?? label;
   const nearest = Math.min(...replicas.map((replica) => distance(replica, middle)));
-  return covered.length * COST.covered + countLinksUnder(box, taken) * COST.link + nearest * COST.far;
+  const borders = regions.filter((region) => overlapArea(region.box, box) > 0 && !encloses(region.box, box));
+  return (
+    (covered.length + borders.length) * COST.covered + countLinksUnder(box, taken) * COST.link + nearest * COST.far
+  );
 }

@@ -12,8 +12,9 @@ import { SMALL_CLUSTER_SIZE } from "../stage/layoutCandidates.ts";
 import { ringAngle } from "../stage/ring.ts";
 import { membersKey, type StageInput, type StageMembers } from "../stage/stageInput.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
+import { createRegionFramer } from "./regionBoxes.ts";
 import { layoutRegionMaps } from "./regionMap.ts";
-import { ringOrder } from "./regionOutlines.ts";
+import { placeRegionsOnRing, ringOrder } from "./regionRing.ts";
 import { LAST_DISTANCE_STEP } from "./replicaDistances.ts";
 
 /**
@@ -99,11 +100,13 @@ function triangleToScale(field: Box, steps: readonly number[]): readonly Point[]
 
 /** Undefined for the default, evenly spaced ring. */
 function chooseRingPlacer(
-  { ring, controller }: StageMembers,
+  { ring, controller, regions = [] }: StageMembers,
   steps: readonly number[],
   stretch?: Stretch | "toScale",
 ): RingPlacer | undefined {
   if (stretch === "toScale") return (field) => triangleToScale(field, steps);
+  if (!controller && !stretch && regions.length > 1 && ring.length > 3)
+    return (field) => placeRegionsOnRing(field, ring, regions);
   if (controller === undefined) return stretch && ((field) => stretchedRing(field, steps, stretch));
   const radii = ring.map((_, slot) => 1 + ((steps[slot] ?? 0) * (stretch?.perStep ?? 0) * 2) / ring.length);
   return (field) => placeBelowController(field, controller, radii);
@@ -121,7 +124,8 @@ function stretchedFit(
 ): StageFit {
   const key = `${membersKey(size, { ...members, far: [] })} ${steps} ${JSON.stringify(stretch)}`;
   const ring = ringOrder(members.ring, members.regions ?? []);
-  const placers = { ringIn: chooseRingPlacer(members, steps, stretch), mapsIn: layoutRegionMaps };
+  const framer = members.regions?.length ? createRegionFramer(size, members.regions) : undefined;
+  const placers = { ringIn: chooseRingPlacer({ ...members, ring }, steps, stretch), mapsIn: layoutRegionMaps, framer };
   const fit = fitCache.get(key) ?? findBestFit(size, { ...members, ring }, placers);
   if (fitCache.size >= MAX_CACHED_FITS) fitCache.clear();
   fitCache.set(key, fit);
@@ -171,6 +175,7 @@ function moveReplicas(fit: StageFit, placeOf: (stand: ReplicaPosition) => Point)
   });
   return {
     ...fit,
+    regionBoxes: undefined,
     stands: [...stands.values()],
     links: fit.links.map(({ a, b }) => ({ a: now(a), b: now(b) })),
     cards: fit.cards.map((card) => ({

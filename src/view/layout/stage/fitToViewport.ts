@@ -3,6 +3,7 @@
  * nothing overlaps. Multiply that scale by a penalty for any detail the layout hides, and pick the highest score.
  */
 import { present } from "../../../base/assert.ts";
+import type { Region } from "../../../model/protocol/config/config.ts";
 import { type Box, boundsOf, centreOf, distance, distanceToSegment, linesBetween, type Point } from "../geometry.ts";
 import type { layoutRegionMaps } from "../network/regionMap.ts";
 import { CLIENT_COLUMN_WIDTH } from "./clientColumns.ts";
@@ -34,11 +35,18 @@ import {
   stageSizes,
 } from "./stageSizes.ts";
 
+export interface RegionBox extends Region {
+  readonly box: Box;
+  /** The title, inside `box`. */
+  readonly label: Box;
+}
+
 /** The position of every element when there is no partition. Clients in columns are placed later. */
 export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape" | "seating"> {
   readonly controller?: ControllerBox | undefined;
   /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
   readonly mapScale: number | undefined;
+  readonly regionBoxes?: readonly RegionBox[] | undefined;
 }
 
 /** Factor from one scale to the next smaller one. */
@@ -50,10 +58,16 @@ const MIN_LINK_LENGTH = { few: 135, narrow: 105, many: 44 };
 /** Returns the centres of the replicas on a ring in a box. */
 export type RingPlacer = (field: Box) => readonly Point[];
 
+export interface RegionFramer extends Pick<StageArrangement, "allows"> {
+  /** Adds the regions' boxes. Returns undefined if they do not fit. */
+  readonly finish: (fit: StageFit) => StageFit | undefined;
+}
+
 /** Lazily loaded alternatives to the evenly spaced ring. */
 interface Placers {
   readonly ringIn?: RingPlacer | undefined;
   readonly mapsIn?: typeof layoutRegionMaps;
+  readonly framer?: RegionFramer | undefined;
 }
 
 /** Returns the highest-scoring layout for this stage size. The replicas go round the ring in the order given. */
@@ -75,6 +89,7 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
       else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
     }
   }
+  if (best === undefined && placers.framer) return findBestFit(size, members, { ...placers, framer: undefined });
   // If nothing fits, for example during a resize, show part of a larger layout.
   return best?.fit ?? findBestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members, placers);
 }
@@ -85,7 +100,7 @@ function tryPlan(
   members: StageMembers,
   { shape, seating, spacing }: LayoutCandidate,
   sizes: StageSizes,
-  { ringIn, mapsIn }: Placers,
+  { ringIn, mapsIn, framer }: Placers,
 ): StageFit | undefined {
   const { controller } = members;
   const field = usableArea(size, sizes, seating, controller?.reservedHeight);
@@ -118,17 +133,18 @@ function tryPlan(
       shape,
       seating,
       mapScale,
+      allows: framer?.allows,
     };
     const carded = withCards({ ...bare, isUneven: ringIn !== undefined });
     if (carded === undefined) continue;
-    if (seating === "columns" || seating === "none") return carded;
     // On a region map, cards may block the only position left for a client. If so, place the clients first.
     const shopsFirst = () => {
       const seated = shape === "map" ? withClients(bare, members) : undefined;
       return seated && withCards(seated);
     };
-    const whole = withClients(carded, members) ?? shopsFirst();
-    if (whole !== undefined) return whole;
+    const whole = seating === "columns" || seating === "none" ? carded : (withClients(carded, members) ?? shopsFirst());
+    const framed = whole && framer ? framer.finish(whole) : whole;
+    if (framed !== undefined) return framed;
   }
   return undefined;
 }

@@ -12,7 +12,7 @@ import { placePartitionLabel } from "../faults/tagPlacement.ts";
 import { listNonVoterLinks, withNonVoters } from "../membership/nonVoterPlacement.ts";
 import { fillReservedPlaces, vacateUnusedPlaces, withAnnouncedSides } from "../membership/reservedPlaces.ts";
 import { placeRegionDistances, withDistantLinks } from "../network/distantLinks.ts";
-import { placeRegions } from "../network/regionOutlines.ts";
+import { placeRegions } from "../network/regionBoxes.ts";
 import { fitStretchedRing, withDraggedReplica } from "../network/stretchedRing.ts";
 import type { StageFit } from "./fitToViewport.ts";
 import { withLossNote } from "./replicaAnnotations.ts";

@@ -90,6 +90,8 @@ export interface StageArrangement {
   readonly isUneven?: boolean;
   /** The replicas of each distant region. A client is nearer to its own region than to any other. */
   readonly regions: readonly (readonly ReplicaId[])[];
+  /** A further condition on the place of a card or client. */
+  readonly allows?: ((owner: ReplicaPosition, box: Box, arrangement: StageArrangement) => boolean) | undefined;
 }
 
 /** Minimum gap between two elements that belong to the same replica. */
@@ -171,7 +173,8 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
         !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
     ) &&
     links.every(isClear) &&
-    arrangement.controllerLinks.every(isClear)
+    arrangement.controllerLinks.every(isClear) &&
+    arrangement.allows?.(owner, box, arrangement) !== false
   );
 }
 

@@ -29,8 +29,8 @@ import {
   routeLink,
   withPartitionCrossing,
 } from "../network/linkPaths.ts";
-import type { placeRegions, RegionOutline } from "../network/regionOutlines.ts";
-import { findBestFit, type StageFit } from "./fitToViewport.ts";
+import type { placeRegions } from "../network/regionBoxes.ts";
+import { findBestFit, type RegionBox, type StageFit } from "./fitToViewport.ts";
 import { type Obstacles, withBoxes } from "./freeSpace.ts";
 import {
   type AnchoredBox,
@@ -83,7 +83,7 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   readonly tag: PartitionLabel | undefined;
   /** The line of a partition that has healed. */
   readonly healed: PartitionBoundary | undefined;
-  readonly regions: readonly RegionOutline[];
+  readonly regions: readonly RegionBox[];
   readonly inSync?: InSyncOutline;
   readonly countdowns?: readonly CountdownBox[];
   /** Everything that is always drawn, for overlays that need to find free space. */
@@ -129,9 +129,12 @@ export function computeStageLayout(
     ...inflateBox(pill, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
   }));
-  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, signs), sizes);
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
-  const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
+  const walls = [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])];
+  const regions = late?.placeRegions(cast.regions ?? [], placed, { ...standing, walls }) ?? [];
+  const titles = regions.map(({ label }) => label);
+  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, [...signs, ...titles]), sizes);
+  const walled = withBoxes({ ...standing, walls }, [tag, ...titles]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);
   const drawn = linksOf(placed, cast, pathBetween, ({ clientId, owner }) => {
     const client = cast.clients.find((one) => one.clientId === clientId);
@@ -142,16 +145,14 @@ export function computeStageLayout(
     // A link across a bend of the partition line would look blocked, so it stays with the replica beside the client.
     return asked !== undefined && pathBetween(clientId, asked)?.wallAt === undefined ? asked : undefined;
   });
-  const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
+  const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled, regions) ?? {
+    distant: new Map(),
+    taken: walled,
+  };
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
-  const regions = late?.placeRegions(cast.regions ?? [], placed, distances.taken) ?? [];
-  const named = withBoxes(
-    distances.taken,
-    regions.map(({ label }) => label),
-  );
-  const replicas = replicasOf(placed, cast, named, late);
+  const replicas = replicasOf(placed, cast, distances.taken, late);
   const taken = withBoxes(
-    named,
+    distances.taken,
     replicas.map(({ plate }) => plate),
   );
   const links = withLabels(drawn, { ...distances, taken });

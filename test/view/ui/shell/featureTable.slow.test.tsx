@@ -29,6 +29,7 @@ import CompareView from "../../../../src/view/ui/views/compare/CompareView.tsx";
 import { Diagram } from "../../../../src/view/ui/views/Diagram.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
+import { chooseMenuItem } from "../../../support/menus.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 
 interface Cluster {
@@ -310,6 +311,7 @@ describe("a control that cannot work", () => {
   it("is disabled in the menu and says why", async () => {
     await renderControls(CLUSTERS["sharded Raft"]);
     await userEvent.click(screen.getByRole("button", { name: /^View/ }));
+    await chooseMenuItem(userEvent.setup(), "More views");
     const item = await screen.findByRole("menuitemradio", { name: /^Backups/ });
     expect(item).toHaveAttribute("aria-disabled", "true");
     expect(item).toHaveTextContent(FEATURES.backups.sharded);

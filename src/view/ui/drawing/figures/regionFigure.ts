@@ -1,28 +1,42 @@
-/** Regions as coloured areas behind everything else on the stage, with their names on the edges of the areas. */
+/** Draws each region as a box behind everything else on the stage. Its title is a button that opens its menu. */
 import { nameOf } from "../../../../base/ids.ts";
-import { centreOf } from "../../../layout/geometry.ts";
-import type { RegionOutline } from "../../../layout/network/regionOutlines.ts";
-import { appendHtml, appendSvg, writeBox, writeStyle } from "./domUpdates.ts";
+import type { RegionBox } from "../../../layout/stage/fitToViewport.ts";
+import { appendHtml, appendSvg, writeAttribute, writeBox } from "./domUpdates.ts";
+import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 
-/** Adds the areas of the regions to `parent`, and their names to `labels`. Screen readers get them from the areas. */
-export function createRegionFigure(parent: Element, labels: Element) {
-  const areas = appendSvg(parent, "g");
-  const names = appendHtml(labels, "div", "strong quiet");
-  const draw = (regions: readonly RegionOutline[]) => {
-    areas.replaceChildren();
-    names.replaceChildren();
-    for (const { name, replicas, outline, label } of regions) {
-      appendSvg(areas, "path", "stage-region", {
-        role: "img",
-        "aria-label": `Region ${name}: ${replicas.map(nameOf).join(", ")}`,
-        d: `M${outline.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}Z`,
-      });
-      if (label === undefined) continue;
-      const shown = appendHtml(names, "span", "stage-label stage-region-name");
-      shown.textContent = name;
-      writeBox(shown, centreOf(label));
-      writeStyle(shown, "max-width", `${label.width}px`);
-    }
+function createTitledBox(areas: Element, titles: Element, name: string) {
+  const area = appendSvg(areas, "rect", "stage-region", { rx: 8 });
+  const title = appendHtml(titles, "div", "stage-region-title strong", {
+    ...MENU_BUTTON_ATTRIBUTES,
+    tabindex: 0,
+    "data-region": name,
+  });
+  appendHtml(title, "span", "").textContent = name;
+  appendSvg(appendSvg(title, "svg", "", { width: 8, height: 4, "aria-hidden": "true" }), "path", "", {
+    d: "M0 0l4 4 4-4",
+  });
+  return {
+    place: ({ box, label, replicas }: RegionBox): void => {
+      for (const [attribute, value] of Object.entries(box)) writeAttribute(area, attribute, String(value));
+      writeBox(title, label);
+      writeAttribute(title, "aria-label", `Region ${name}: ${replicas.map(nameOf).join(", ")}`);
+    },
+    remove: (): void => {
+      area.remove();
+      title.remove();
+    },
   };
-  return { draw };
+}
+
+/** A title outlives changes of the layout, so that it keeps the focus. */
+export function createRegionFigure(svg: Element, nodes: Element) {
+  const areas = appendSvg(svg, "g");
+  const titles = appendHtml(nodes, "div", "");
+  const figures = new FigureSet(
+    ({ name }: RegionBox) => name,
+    ({ name }) => createTitledBox(areas, titles, name),
+  );
+  return {
+    draw: (regions: readonly RegionBox[]) => figures.placeAll(regions, (figure, region) => figure.place(region)),
+  };
 }

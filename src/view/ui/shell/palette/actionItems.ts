@@ -23,6 +23,7 @@ import { UNAVAILABLE } from "../../shared/actions/unavailableReasons.ts";
 import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../../views/cluster/shards/machineMenus.ts";
 import { buildControllerMenu } from "../../views/cluster/stage/controllerMenu.ts";
 import type { MenuEntry, MenuGroup } from "../../views/cluster/stage/menuEntry.ts";
+import { buildRegionMenu } from "../../views/cluster/stage/regionMenu.ts";
 import { buildReplicaMenu } from "../../views/cluster/stage/replicaMenu.ts";
 import { timeOutEntry } from "../../views/cluster/stage/timeOutEntry.ts";
 import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
@@ -142,10 +143,17 @@ function buildControllerItems(state: ViewState): readonly PaletteItem[] {
   return flattenMenu(menu, "the controller").map((item) => ({ ...item, family: undefined }));
 }
 
+function buildRegionItems(state: ViewState): readonly PaletteItem[] {
+  const regions = selectSupports(state, "regions") ? (state.config?.cluster.regions ?? []) : [];
+  return regions
+    .flatMap(({ name }) => flattenMenu(buildRegionMenu(name, state), `region ${name}`))
+    .map((item) => ({ ...item, family: undefined }));
+}
+
 export function buildActionItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
   const waiting = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
   const unavailable = state.failure === undefined ? waiting : UNAVAILABLE.noRun;
-  const fromMenus = [...buildMenuItems(state, frame), ...buildControllerItems(state)];
+  const fromMenus = [...buildMenuItems(state, frame), ...buildRegionItems(state), ...buildControllerItems(state)];
   return [
     ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),
     ...fromMenus.map((item) => ({ ...item, unavailable: unavailable ?? item.unavailable })),

@@ -2,21 +2,9 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { formatLatency } from "../../../store/format.ts";
-import { applyRegionDraft, createRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
+import { applyRegionDraft, type RegionDraft, type RegionRow } from "./regionDraft.ts";
+import { REGION_PRESETS } from "./regionPresets.ts";
 import { describeFailoverTime, estimateWriteLatency, isRiskyRegion, survivesRegionOutage } from "./regionTradeOffs.ts";
-
-interface Preset {
-  readonly name: string;
-  readonly draft: RegionDraft;
-}
-
-const presets: readonly Preset[] = [
-  { name: "One region", draft: createRegionDraft(["Virginia", 3]) },
-  { name: "Two regions", draft: createRegionDraft(["Virginia", 2], ["Ireland", 1]) },
-  { name: "Three regions", draft: createRegionDraft(["Virginia", 1], ["Ireland", 1], ["Singapore", 1]) },
-  { name: "Three regions, five replicas", draft: createRegionDraft(["Virginia", 2], ["Ireland", 2], ["Singapore", 1]) },
-  { name: "No regions", draft: createRegionDraft() },
-];
 
 function formatRegions(rows: readonly RegionRow[]): string {
   return rows.length === 0 ? "identical links" : rows.map(({ name, replicas }) => `${name} ${replicas}`).join(", ");
@@ -59,7 +47,7 @@ export function PresetTable({ config, planned, onChoose }: PresetTableProps) {
         </tr>
       </thead>
       <tbody>
-        {presets.map((preset) => {
+        {REGION_PRESETS.map((preset) => {
           const run = applyRegionDraft(config, preset.draft);
           const isChosen = deepEqual(run, planned);
           return (

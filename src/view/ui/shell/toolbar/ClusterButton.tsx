@@ -8,6 +8,7 @@ import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { useMatchingPreset } from "../../shared/hooks/useMatchingPreset.ts";
+import { ToolbarShowsModes } from "./ModeSelector.tsx";
 
 const ClusterPopup = lazyPopup("The cluster menu", () => import("./ClusterPopup.tsx"));
 
@@ -31,9 +32,13 @@ export function ClusterButton({ cluster, names }: ClusterButtonProps): ReactNode
     [title ?? [], size, listed.map(({ letter, value }) => `${letter} ${value}`)].flat().join(", ");
   const label = formatLabel(quorums.filter(({ applies }) => applies));
   return (
-    <PopupButton className="bar-cluster" name={`Cluster: ${label}`} opens="dialog" popup={ClusterPopup}>
-      <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>{names === "mode" ? title : label}</span>
-      <ChevronDown size={16} aria-hidden="true" />
-    </PopupButton>
+    <ToolbarShowsModes value={names === "size"}>
+      <PopupButton className="bar-cluster" name={`Cluster: ${label}`} opens="dialog" popup={ClusterPopup}>
+        <span data-longest={names === "size" ? formatLabel(quorums) : undefined}>
+          {names === "mode" ? title : label}
+        </span>
+        <ChevronDown size={16} aria-hidden="true" />
+      </PopupButton>
+    </ToolbarShowsModes>
   );
 }

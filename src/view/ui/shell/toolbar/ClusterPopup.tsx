@@ -1,20 +1,23 @@
-/** The cluster menu: N, W and R, the replication mode, sharding and failover. */
+/** The cluster menu: N, W and R, regions, sharding, failover, and the modes if the toolbar lacks them. */
 
 import { Popover } from "@base-ui/react/popover";
-import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
+import { Globe } from "lucide-react";
+import { type KeyboardEvent, type ReactNode, type Ref, useContext, useEffect, useEffectEvent, useRef } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
-import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
+import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { type Failover, setFailover } from "../../../controllers/failoverSettings.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
 import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
 import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
+import { formatList } from "../../../store/format.ts";
 import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { getShardingBlocker } from "../../../store/shards/shardConversion.ts";
 import { actionById } from "../../shared/actions/actions.ts";
@@ -27,8 +30,10 @@ import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../shared/hooks/useRunQuery.ts";
+import { applyRegionDraft, countDraftReplicas } from "../regions/regionDraft.ts";
+import { REGION_PRESETS } from "../regions/regionPresets.ts";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
-import { ModeSelector } from "./ModeSelector.tsx";
+import { ModeSelector, ToolbarShowsModes } from "./ModeSelector.tsx";
 import { QuorumNotes, QuorumSteppers } from "./QuorumSteppers.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
 
@@ -67,8 +72,8 @@ interface ChoiceProps {
   readonly ref?: Ref<HTMLButtonElement> | undefined;
   readonly name: string;
   readonly words: string;
-  readonly digit: number;
-  readonly isChosen: boolean;
+  readonly digit?: number | undefined;
+  readonly isChosen?: boolean;
   /** Why the option cannot be chosen. The reason replaces `words`. */
   readonly unavailable?: string | undefined;
   readonly onChoose: () => void;
@@ -91,7 +96,7 @@ function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, chil
           <strong className="bold block">{name}</strong>
           <span className="block small">{unavailable ?? words}</span>
         </span>
-        <kbd className="medium">{digit}</kbd>
+        {digit === undefined ? null : <kbd className="medium">{digit}</kbd>}
       </button>
     </li>
   );
@@ -108,12 +113,47 @@ function ShardedChoice(props: ChoiceProps) {
   return <Choice {...props} unavailable={props.isChosen ? undefined : (locked ?? answer)} />;
 }
 
+function RegionChoices({ cluster, onClose }: { readonly cluster: ClusterConfig; readonly onClose: () => void }) {
+  const services = useServices();
+  const icon = <Globe width={dotsWidth(cluster)} height={20} aria-hidden="true" />;
+  const current = formatList(cluster.regions.map(({ name, replicas }) => `${replicas.length} in ${name}`));
+  const openForm = () => {
+    onClose();
+    services.store.getState().openDialog({ kind: "regions" });
+  };
+  return (
+    <>
+      {REGION_PRESETS.filter(({ isFeatured }) => isFeatured).map(({ name, draft }) => {
+        const places = formatList(draft.rows.map((row) => `${row.replicas} in ${row.name}`));
+        const start = () => {
+          onClose();
+          if (places !== current)
+            void restartWithConfig(services, countDraftReplicas(draft.rows), (config) =>
+              applyRegionDraft(config, draft),
+            );
+        };
+        return (
+          <Choice key={name} name={name} words={`Replicas: ${places}.`} isChosen={places === current} onChoose={start}>
+            {icon}
+          </Choice>
+        );
+      })}
+      <Choice name="Other regions…" words="Choose your own regions, or none." onChoose={openForm}>
+        {icon}
+      </Choice>
+    </>
+  );
+}
+
 export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupProps) {
   const services = useServices();
   const cluster = useView((state) => state.config?.cluster);
   const shards = useView((state) => state.sharded?.config);
   const canCompare = useView((state) => selectSupports(state, "comparison"));
   const isPuzzle = useView(isPuzzleOpen);
+  const offersRegions = useView((state) => selectSupports(state, "regions")) && !isPuzzle;
+  // Regions take the place of the modes. A sharded cluster keeps the modes' rows, which end the sharding.
+  const listsModes = !useContext(ToolbarShowsModes) || !offersRegions;
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
@@ -176,7 +216,7 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
               <QuorumNotes cluster={cluster} />
             </div>
             <ul className="pad-y-2">
-              {MODE_DISPLAY_ORDER.map((kind, at) => (
+              {(listsModes ? MODE_DISPLAY_ORDER : []).map((kind, at) => (
                 <Choice
                   key={kind}
                   ref={kind === chosenMode ? chosen : undefined}
@@ -190,15 +230,16 @@ export default function ClusterPopup({ isOpen, anchor, onOpen, early }: PopupPro
                 </Choice>
               ))}
               <ShardedChoice
-                ref={shards === undefined ? undefined : chosen}
+                ref={shards === undefined && listsModes ? undefined : chosen}
                 name="Sharded cluster"
                 words={describeShards(shards)}
-                digit={MODE_DISPLAY_ORDER.length + 1}
+                digit={listsModes ? MODE_DISPLAY_ORDER.length + 1 : undefined}
                 isChosen={shards !== undefined}
                 onChoose={chooseShards}
               >
                 <ShardsIcon width={dotsWidth(cluster)} />
               </ShardedChoice>
+              {offersRegions ? <RegionChoices cluster={cluster} onClose={() => onOpen(false)} /> : null}
             </ul>
             {shards === undefined ? null : (
               <div className="mode-shards row wrap pad-y-2 pad-x-2">

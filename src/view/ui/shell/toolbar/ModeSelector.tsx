@@ -1,3 +1,4 @@
+import { createContext } from "react";
 import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
@@ -9,6 +10,9 @@ const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
   { value: "synchronous", label: "Sync", tail: "hronous" },
   { value: "leaderless", label: "Leaderless" },
 ];
+
+/** Tells the cluster menu that it need not repeat the modes. */
+export const ToolbarShowsModes = createContext(false);
 
 /** In a sharded cluster, the chosen mode applies to every shard. */
 export function ModeSelector({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {

@@ -2,6 +2,7 @@
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { getViewName, VIEW_NAMES, VIEWS, type ViewName } from "../../../store/views.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";
 import { getViewAction, openView } from "../../shared/actions/mainViewActions.ts";
@@ -11,6 +12,7 @@ import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../../shared/controls/PopupMenu.tsx";
+import { Submenu } from "../../shared/controls/Submenu.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./viewMenu.css";
 
@@ -36,11 +38,30 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
   );
 }
 
+const ADVANCED_VIEWS: readonly ViewName[] = ["load", "backups", "drill"];
+
+function ViewGroup({ label, names }: { readonly label: string; readonly names: readonly ViewName[] }): ReactNode {
+  const shown = useView(({ picture }) => getViewName(picture));
+  return names.length === 0 ? null : (
+    <Menu.RadioGroup className="view-menu" aria-label={label} value={shown}>
+      {names.map((name) => (
+        <ViewItem key={name} name={name} />
+      ))}
+    </Menu.RadioGroup>
+  );
+}
+
 /** The entries of the View menu, which the main menu repeats for toolbars that have no room for View. */
 export function ViewItems(): ReactNode {
   const showsMarks = useView((state) => state.showsMarks);
   const marks = useAction("protocolMarks");
   const shown = useView(({ picture }) => getViewName(picture));
+  const others = VIEW_NAMES.filter((name) => name !== shown);
+  const unavailable = useView(
+    useShallow((state) => others.filter((name) => getUnavailableReason(getViewAction(name), state) !== undefined)),
+  );
+  const advanced = others.filter((name) => ADVANCED_VIEWS.includes(name) && !unavailable.includes(name));
+  const common = VIEW_NAMES.filter((name) => !advanced.includes(name) && !unavailable.includes(name));
   return (
     <>
       <CheckItem checked={showsMarks} onChange={marks.perform}>
@@ -50,11 +71,11 @@ export function ViewItems(): ReactNode {
         <ActionItems ids={PANEL_ACTION_IDS} />
       </Menu.Group>
       <Menu.Separator className="menu-line" />
-      <Menu.RadioGroup className="view-menu" aria-label="Views" value={shown}>
-        {VIEW_NAMES.map((name) => (
-          <ViewItem key={name} name={name} />
-        ))}
-      </Menu.RadioGroup>
+      <ViewGroup label="Views" names={common} />
+      <Submenu name="More views">
+        <ViewGroup label="Advanced views" names={advanced} />
+        <ViewGroup label="Unavailable views" names={unavailable} />
+      </Submenu>
     </>
   );
 }

@@ -45,7 +45,7 @@ describe("the dialog for regions", () => {
 
   it("selects a preset on a click anywhere in its row", async () => {
     const dialog = await openDialog(await renderDialogs({ beside: <SidePanel /> }));
-    const two = dialog.getByRole("button", { name: /^Two regions/ });
+    const two = dialog.getByRole("button", { name: /^Two regions ?Virginia/ });
     await userEvent.click(present(within(present(two.closest("tr"), "its row")).getAllByRole("cell")[0], "a cell"));
     expect(two).toHaveAttribute("aria-pressed", "true");
     expect(dialog.getByRole("button", { name: /^No regions/ })).toHaveAttribute("aria-pressed", "false");
@@ -54,7 +54,7 @@ describe("the dialog for regions", () => {
   it("focuses an invalid round-trip field instead of starting", async () => {
     const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
-    await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
+    await app.user.click(dialog.getByRole("button", { name: /^Two regions ?Virginia/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
     const apart = dialog.getByRole("textbox", { name: "Virginia – Ireland" });
     await app.user.clear(apart);
@@ -68,7 +68,7 @@ describe("the dialog for regions", () => {
   it.runIf(isLongSuite)("accepts custom regions, replica counts, round trips and leader", async () => {
     const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
-    await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
+    await app.user.click(dialog.getByRole("button", { name: /^Two regions ?Virginia/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
     await app.user.selectOptions(dialog.getByRole("combobox", { name: "Region 2" }), "Tokyo");
     await app.user.selectOptions(dialog.getByRole("combobox", { name: "Replicas in Tokyo" }), "3");
@@ -92,7 +92,7 @@ describe("the dialog for regions", () => {
   it("rejects more replicas than the page can show", async () => {
     const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
-    await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));
+    await app.user.click(dialog.getByRole("button", { name: /^Two regions ?Virginia/ }));
     await app.user.click(dialog.getByText("Custom regions and latencies"));
     await app.user.selectOptions(dialog.getByRole("combobox", { name: "Replicas in Ireland" }), "8");
     expect(dialog.getByRole("status")).toHaveTextContent(

@@ -290,6 +290,7 @@ describe("a sharded cluster", () => {
     );
     await user.keyboard("{Escape}{Escape}");
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    await chooseMenuItem(user, "More views");
     for (const name of [/^Compare modes .*sharded cluster/, /^Backups .*sharded cluster/])
       expect(await screen.findByRole("menuitemradio", { name })).toHaveAttribute("aria-disabled", "true");
     expect(screen.getByRole("menuitemradio", { name: /^Embedding map/ })).not.toHaveAttribute("aria-disabled");
@@ -519,7 +520,7 @@ describe("a sharded cluster", () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("f");
-    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
     await user.keyboard("/");
     expect(await screen.findByRole("region", { name: "Search panel" })).toBeVisible();
   });

@@ -1,20 +1,16 @@
-// Tests region outlines, their labels and the grouping of their replicas on the ring.
+// Tests the regions' boxes, their titles and the grouping of their replicas on the ring.
 import { describe, expect, it } from "vitest";
-import { present } from "../../../../src/base/assert.ts";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import type { Region } from "../../../../src/model/protocol/config/config.ts";
 import {
-  contains,
   convexHull,
   distanceToBox,
   encloses,
-  inflateBox,
-  isInPolygon,
   overlapArea,
   segmentsCross,
   segmentsOf,
 } from "../../../../src/view/layout/geometry.ts";
-import { ringOrder } from "../../../../src/view/layout/network/regionOutlines.ts";
+import { ringOrder } from "../../../../src/view/layout/network/regionRing.ts";
 import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import type { StageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import type { StageLayout } from "../../../../src/view/layout/stage/stageLayout.ts";
@@ -53,40 +49,28 @@ function placeOf(layout: StageLayout, id: ReplicaId) {
 }
 
 describe.each(stages)("regions on $name", (stage) => {
-  it.each(casts)("%s: each area holds its own replicas and no other", (_name, count, regions) => {
-    const layout = computeFullLayout(stage, castOf(count, regions));
-    expect(layout.regions.map(({ name }) => name)).toEqual(regions.map(({ name }) => name));
-    for (const { outline, replicas } of layout.regions) {
-      for (const id of replicaIds(count)) {
-        expect(isInPolygon(outline, placeOf(layout, id)), `r${id}`).toBe(replicas.includes(id));
+  it.each(casts)(
+    "%s: each box holds its title, replicas, cards and clients, and nothing else",
+    (_name, count, regions) => {
+      const layout = computeFullLayout(stage, castOf(count, regions));
+      expect(layout.regions.map(({ name }) => name)).toEqual(regions.map(({ name }) => name));
+      for (const { name, box, label, replicas } of layout.regions) {
+        expect(encloses({ x: 0, y: 0, ...stage }, box) && encloses(box, label), name).toBe(true);
+        expect(layout.regions.filter((other) => overlapArea(box, other.box) > 0)).toHaveLength(1);
+        for (const id of replicaIds(count)) {
+          const place = placeOf(layout, id);
+          const isOwn = replicas.includes(id);
+          expect(distanceToBox(place, box) < layout.sizes.reach, `r${id}`).toBe(isOwn);
+          expect(distanceToBox(place, label), `r${id}`).toBeGreaterThan(layout.sizes.reach);
+          const clients = layout.isCrowd ? [] : layout.clients.filter(({ anchor }) => anchor === id);
+          for (const part of [place.card, ...clients.map(({ pill }) => pill)]) {
+            expect(isOwn ? encloses(box, part) : overlapArea(box, part) === 0, `${name}, r${id}`).toBe(true);
+            expect(overlapArea(label, part), `${name}, r${id}`).toBe(0);
+          }
+        }
       }
-    }
-  });
-
-  it.each(casts)("%s: no two areas touch", (_name, count, regions) => {
-    const { regions: areas } = computeFullLayout(stage, castOf(count, regions));
-    for (const [at, one] of areas.entries()) {
-      for (const other of areas.slice(at + 1)) {
-        const edges = (outline: typeof one.outline) => segmentsOf([...outline, ...outline.slice(0, 1)]);
-        const meets = edges(one.outline).some((a) => edges(other.outline).some((b) => segmentsCross(a, b)));
-        expect(meets, `${one.name} and ${other.name}`).toBe(false);
-      }
-    }
-  });
-
-  it.each(casts)("%s: every area is entirely on the stage", (_name, count, regions) => {
-    const corners = computeFullLayout(stage, castOf(count, regions)).regions.flatMap(({ outline }) => outline);
-    expect(corners.filter((corner) => !contains({ x: 0, y: 0, ...stage }, corner))).toEqual([]);
-  });
-
-  it.each(casts)("%s: names are on the stage, and hide no glyph's middle", (_name, count, regions) => {
-    const layout = computeFullLayout(stage, castOf(count, regions));
-    for (const { label, name } of layout.regions) {
-      if (label === undefined) continue;
-      expect(encloses({ x: 0, y: 0, width: stage.width, height: stage.height }, label), name).toBe(true);
-      for (const { x, y } of layout.replicas) expect(contains(inflateBox(label, 4), { x, y }), name).toBe(false);
-    }
-  });
+    },
+  );
 
   it("changes nothing for a cluster without regions", () => {
     const bare = { ...castOf(5, []), regions: [] };
@@ -98,19 +82,6 @@ describe.each(stages)("regions on $name", (stage) => {
 
 describe("on a wide stage", () => {
   const stage = { width: 1124, height: 696 };
-
-  it.each(casts)("%s: names cover no card, no glyph and no client", (_name, count, regions) => {
-    const layout = computeFullLayout(stage, castOf(count, regions));
-    for (const { name, ...region } of layout.regions) {
-      const label = present(region.label, name);
-      for (const { card, replicaId: id } of layout.replicas)
-        expect(overlapArea(label, card), `${name}, r${id}`).toBe(0);
-      for (const { pill } of layout.clients) expect(overlapArea(label, pill), name).toBe(0);
-      for (const place of layout.replicas) {
-        expect(distanceToBox(place, label), name).toBeGreaterThan(layout.sizes.disc);
-      }
-    }
-  });
 
   it("groups a region's replicas, so that a partition by region is a single line", () => {
     const regions = [region("odd", 1, 3, 5), region("even", 2, 4)];

@@ -1,0 +1,17 @@
+import type { Command } from "../../model/protocol/commands.ts";
+import { dispatchCommand, getLatestState } from "./dispatchCommand.ts";
+import type { AppServices } from "./services.ts";
+
+/** Sends commands at one virtual instant, as one undo step. */
+export async function dispatchTogether(
+  services: AppServices,
+  [first, ...more]: readonly Command[],
+  options: Parameters<typeof dispatchCommand>[2],
+): Promise<void> {
+  if (first === undefined) return;
+  const { playing } = getLatestState(services);
+  // A playing run would advance between the commands, and the survivors could react.
+  await services.session.pause();
+  await dispatchCommand(services, first, { ...options, more });
+  if (playing) await services.session.play();
+}

@@ -1,0 +1,91 @@
+/** Names the regions that are down or isolated in a story, which otherwise speaks only of replicas. */
+
+import type { Region } from "../../../model/protocol/config/config.ts";
+import { canSustainWrites } from "../../../model/protocol/replication/quorumRules.ts";
+import { isRegionIsolated, listRestoreCommands, splitByRegion } from "../../store/faults/regionCommands.ts";
+import { formatList, truncateName } from "../../store/format.ts";
+import { listReplicaIds } from "../../store/membership/membershipView.ts";
+import { createStoryContext, type StoryContext } from "../storyContext.ts";
+import { formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from "../storyPhrases.ts";
+import type { Story, StoryState } from "../storyTypes.ts";
+
+const MAX_NAME_CHARS = 20;
+
+function formatRegions(regions: readonly Region[]): string {
+  return formatList(regions.map(({ name }) => truncateName(name, MAX_NAME_CHARS)));
+}
+
+/** Replaces one of the `equivalents` in the headline with `clause`, or else adds `clause` where there is space. */
+function withClause(story: Story, clause: string, equivalents: readonly string[]): Story {
+  // A phrase must be a whole clause, and not the end of a longer list of names.
+  const phrase = new RegExp(`(^|[:.] )(?:${equivalents.join("|")})(?=[.,])`);
+  const sentence = phrase.test(story.sentence)
+    ? story.sentence.replace(phrase, (_, before: string) => `${before}${clause}`)
+    : `${clause}. ${story.sentence}`;
+  return pickFittingHeadline(sentence, story.sentence) === sentence
+    ? { ...story, sentence }
+    : { ...story, reason: `${clause}. ${story.reason}` };
+}
+
+/** Offers the whole region back where the story offers to restart or replace one of its replicas. */
+function withRestoreButton(story: Story, { facts }: StoryContext, down: readonly Region[]): Story {
+  const { about: _, note: _note, ...told } = story;
+  const offered = story.step?.action.kind === "give" ? story.step.action.commands[0] : undefined;
+  if (offered?.kind !== "restart" && offered?.kind !== "replaceReplica") return story;
+  const region = down.find(({ replicas }) => replicas.includes(offered.replicaId));
+  const [first, ...more] = region === undefined ? [] : listRestoreCommands(facts, region);
+  if (region === undefined || first === undefined) return story;
+  const name = `Restore ${formatRegions([region])}`;
+  return {
+    ...told,
+    question: "What happens when the region returns?",
+    step: { label: name, action: { kind: "give", commands: [first, ...more], name } },
+  };
+}
+
+function narrateOutage(story: Story, { health, facts }: StoryContext, down: readonly Region[]): Story {
+  const { alive, dead, total, rules, leaders } = health;
+  const clause = `${formatRegions(down)} ${isOrAre(down)} down`;
+  const lost = dead.filter(({ replicaId }) => down.some(({ replicas }) => replicas.includes(replicaId)));
+  const isOnlyLoss = lost.length === dead.length;
+  // A controller's stories name the more precise cause, such as the in-sync set.
+  const isCause =
+    isOnlyLoss && !facts.controller && !canSustainWrites(rules, listReplicaIds(alive), leaders[0]?.replicaId);
+  if (isCause && story.explains === "writeOutage")
+    return {
+      ...story,
+      sentence: `Writes have stopped: ${clause}.`,
+      reason: `${down.length === 1 ? "It holds" : "They hold"} ${spellNumber(lost.length)} of the ${spellNumber(total)} replicas. ${story.reason}`,
+    };
+  const survivors = isOnlyLoss ? [`${formatReplicaNames(alive)} remains?`] : [];
+  return withClause(story, clause, [`${formatReplicaNames(lost)} ${isOrAre(lost)} down`, ...survivors]);
+}
+
+function narrateIsolation(story: Story, facts: StoryState, regions: readonly Region[]): Story {
+  const isolated = regions.filter((region) => isRegionIsolated(facts, region));
+  const phraseOf = (region: Region): string => {
+    const { inside } = splitByRegion(facts, region);
+    return `${formatReplicaNames(inside)} ${isOrAre(inside)} isolated`;
+  };
+  const region =
+    isolated.find((one) => story.sentence.includes(phraseOf(one))) ??
+    isolated.toSorted((a, b) => a.replicas.length - b.replicas.length)[0];
+  if (region === undefined) return story;
+  // Isolating one of two regions isolates both, so the story names both.
+  const how =
+    regions.length === 2 ? `cut off from ${formatRegions(regions.filter((one) => one !== region))}` : "isolated";
+  return withClause(story, `${formatRegions([region])} is ${how}`, [phraseOf(region)]);
+}
+
+export function withRegionLoss(story: Story, facts: StoryState): Story {
+  const { config, sharded, failure, replicas } = facts;
+  if (!config?.cluster.regions.length || sharded || failure || !replicas.some(({ alive }) => alive)) return story;
+  const context = createStoryContext(facts, config);
+  const regions = config.cluster.regions.filter(
+    (region) => splitByRegion(context.health.facts, region).inside.length > 0,
+  );
+  const down = regions.filter((region) => splitByRegion(facts, region).inside.every(({ alive }) => !alive));
+  return down.length === 0
+    ? narrateIsolation(story, facts, regions)
+    : withRestoreButton(narrateOutage(story, context, down), context, down);
+}

@@ -1,0 +1,93 @@
+/** The commands that kill, isolate and restore a region. Each list is empty if there is nothing to do. */
+import { type Address, CONTROLLER } from "../../../base/ids.ts";
+import { type Command, createKillCommand } from "../../../model/protocol/commands.ts";
+import type { Region } from "../../../model/protocol/config/config.ts";
+import { listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
+import { isConnected } from "../clusterSelectors.ts";
+import type { ReplicaSummary, RunState } from "../runState.ts";
+
+type RegionState = Pick<RunState, "replicas" | "clients" | "cuts" | "config"> &
+  Partial<Pick<RunState, "controller" | "groups">>;
+
+/** The current members inside and outside a region. */
+export function splitByRegion(
+  { replicas }: Pick<RunState, "replicas">,
+  region: Region,
+): Readonly<Record<"inside" | "outside", readonly ReplicaSummary[]>> {
+  const members = replicas.filter(({ membership }) => membership !== "left");
+  const inside = members.filter(({ replicaId }) => region.replicas.includes(replicaId));
+  return { inside, outside: members.filter((replica) => !inside.includes(replica)) };
+}
+
+export function isRegionIsolated(state: Pick<RunState, "replicas" | "cuts">, region: Region): boolean {
+  const { inside, outside } = splitByRegion(state, region);
+  const isCutOff = ({ replicaId }: ReplicaSummary) =>
+    !inside.some((one) => isConnected(state.cuts, one.replicaId, replicaId));
+  return inside.length > 0 && outside.length > 0 && outside.every(isCutOff);
+}
+
+interface ControllerMachine {
+  readonly address: Address;
+  readonly isDown: boolean;
+  readonly target: { readonly member?: number };
+}
+
+/** The controller's own machines in a region. */
+export function listControllerMachines(
+  { controller, config }: RegionState,
+  { name }: Region,
+): readonly ControllerMachine[] {
+  const home = config?.cluster.controller?.region;
+  if (controller !== undefined && controller.group === undefined)
+    return home === name ? [{ address: CONTROLLER, isDown: controller.status === "down", target: {} }] : [];
+  return listOwnMembers(controller?.group)
+    .filter(({ zone }) => (zone ?? home) === name)
+    .map(({ address, ownStatus, number }) => ({ address, isDown: ownStatus === "down", target: { member: number } }));
+}
+
+export function listKillCommands(state: RegionState, region: Region): readonly Command[] {
+  return [
+    ...splitByRegion(state, region).inside.flatMap(({ alive, replicaId }) =>
+      alive ? createKillCommand(replicaId) : [],
+    ),
+    ...listControllerMachines(state, region)
+      .filter(({ isDown }) => !isDown)
+      .map(({ target }): Command => ({ kind: "crashController", ...target })),
+  ];
+}
+
+/** A partition replaces the previous one, so the new one repeats its groups. */
+export function listIsolateCommands(state: RegionState, region: Region): readonly Command[] {
+  const { inside, outside } = splitByRegion(state, region);
+  if (outside.length === 0 || isRegionIsolated(state, region)) return [];
+  const own: readonly Address[] = [
+    ...inside.map(({ replicaId }) => replicaId),
+    ...state.clients.filter(({ home }) => region.replicas.includes(home)).map(({ clientId }) => clientId),
+    ...listControllerMachines(state, region).map(({ address }) => address),
+  ];
+  const others = (state.groups ?? []).map((group) => group.filter((address) => !own.includes(address)));
+  return [{ kind: "partition", groups: [...others.filter(({ length }) => length > 0), own] }];
+}
+
+/** Other sides of a partition stay cut off, as long as the region has some replica to rejoin. */
+function listReconnectCommands(state: RegionState, region: Region): readonly Command[] {
+  const { cuts, groups = [] } = state;
+  const { inside, outside } = splitByRegion(state, region);
+  const others = groups.filter((group) => !region.replicas.some((id) => group.includes(id)));
+  const kept = outside.every(({ replicaId }) => others.flat().includes(replicaId)) ? others.slice(1) : others;
+  const joined = [...inside, ...outside].filter(({ replicaId }) => !kept.flat().includes(replicaId));
+  if (inside.every((one) => joined.every(({ replicaId }) => isConnected(cuts, one.replicaId, replicaId)))) return [];
+  return [{ kind: "heal" }, ...(kept.length > 0 ? [{ kind: "partition", groups: kept } as const] : [])];
+}
+
+export function listRestoreCommands(state: RegionState, region: Region): readonly Command[] {
+  return [
+    ...listReconnectCommands(state, region),
+    ...listControllerMachines(state, region)
+      .filter(({ isDown }) => isDown)
+      .map(({ target }): Command => ({ kind: "restartController", ...target })),
+    ...splitByRegion(state, region)
+      .inside.filter(({ alive, conditions }) => !alive || conditions.paused)
+      .map(({ alive, replicaId }): Command => ({ kind: alive ? "resume" : "restart", replicaId })),
+  ];
+}

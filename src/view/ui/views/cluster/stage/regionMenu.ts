@@ -1,0 +1,96 @@
+/** A region's menu: what the region holds, then Kill, Isolate and Restore. */
+
+import { electsLeader, hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig, Region } from "../../../../../model/protocol/config/config.ts";
+import { getLatestState } from "../../../../controllers/dispatchCommand.ts";
+import { dispatchTogether } from "../../../../controllers/dispatchTogether.ts";
+import {
+  assessClusterHealth,
+  canVote,
+  findReachableReplicas,
+  hasElectionQuorum,
+  isResponsive,
+} from "../../../../narration/clusterHealth.ts";
+import { formatReplicaNames } from "../../../../narration/storyPhrases.ts";
+import {
+  isRegionIsolated,
+  listControllerMachines,
+  listIsolateCommands,
+  listKillCommands,
+  listRestoreCommands,
+  splitByRegion,
+} from "../../../../store/faults/regionCommands.ts";
+import { listReplicaIds } from "../../../../store/membership/membershipView.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import type { MenuGroup } from "./menuEntry.ts";
+
+function findRegion(name: string, { config }: ViewState): Region | undefined {
+  return config?.cluster.regions.find((region) => region.name === name);
+}
+
+/** What the largest connected group outside the region could do alone. */
+function describeRest(region: Region, state: ViewState, cluster: ClusterConfig): string {
+  const health = assessClusterHealth(state, cluster);
+  const voters = health.alive.filter((one) => canVote(one) && !region.replicas.includes(one.replicaId));
+  const sides = voters.map((one) => findReachableReplicas(health, one).filter((other) => voters.includes(other)));
+  const [rest = []] = sides.toSorted((a, b) => b.length - a.length);
+  const share = `Without it, ${rest.length} of ${health.total} replicas can work together`;
+  const canWrite = sides.map(listReplicaIds).some((ids) => ids.some((id) => health.rules.canAcknowledge(id, ids)));
+  // With a controller, the outcome depends on the in-sync set and not on a count.
+  if (!electsLeader(cluster))
+    return hasLeader(cluster) ? `${share}.` : `${share}: ${canWrite ? "enough" : "too few"} for a write.`;
+  if (!hasElectionQuorum(health, rest)) return `${share}: no majority.`;
+  return `${share}: a majority${canWrite ? "" : ", but too few for a write"}.`;
+}
+
+export function describeRegion(name: string, state: ViewState): string | undefined {
+  const region = findRegion(name, state);
+  if (region === undefined || state.config === undefined) return undefined;
+  const { inside } = splitByRegion(state, region);
+  const part = state.controller?.group === undefined ? "the controller" : "part of the controller";
+  return [
+    `This region holds ${formatReplicaNames(inside)} (${inside.filter(isResponsive).length} of ${inside.length} running).`,
+    listControllerMachines(state, region).length > 0 ? `It also holds ${part}.` : [],
+    isRegionIsolated(state, region) ? "It is isolated." : [],
+    describeRest(region, state, state.config.cluster),
+  ]
+    .flat()
+    .join(" ");
+}
+
+const ACTIONS = [
+  {
+    id: "kill",
+    name: "Kill",
+    list: listKillCommands,
+    note: "Crash every replica in the region",
+    otherwise: "It is already down.",
+  },
+  {
+    id: "isolate",
+    name: "Isolate",
+    list: listIsolateCommands,
+    note: "Cut off the region with its clients",
+    otherwise: "It reaches no other region.",
+  },
+  {
+    id: "restart",
+    name: "Restore",
+    list: listRestoreCommands,
+    note: "Restart and reconnect the region",
+    otherwise: "There is nothing to restore.",
+  },
+];
+
+export function buildRegionMenu(regionName: string, state: ViewState): readonly MenuGroup[] {
+  const region = findRegion(regionName, state);
+  if (region === undefined) return [];
+  return [
+    ACTIONS.map(({ list, otherwise, ...entry }) => ({
+      ...entry,
+      unavailable: list(state, region).length === 0 ? otherwise : undefined,
+      perform: (services) =>
+        dispatchTogether(services, list(getLatestState(services), region), { name: `${entry.name} ${regionName}` }),
+    })),
+  ];
+}
