@@ -1,12 +1,13 @@
 /** Joins the waits of single clients into the write outages that the timeline shows. */
 import type { ClientId } from "../../../base/ids.ts";
-import { between, earlier, later, type Micros } from "../../../base/units.ts";
+import { earlier, later, type Micros } from "../../../base/units.ts";
 import { MAX_WRITE_OUTAGES, type WriteOutage } from "../../protocol/requests/requests.ts";
 
 export interface OutageSpan {
   readonly from: Micros;
   readonly to: Micros;
   readonly isOngoing: boolean;
+  readonly isSlow?: boolean;
   /** How long each client waited within the span, in microseconds. */
   readonly waits: readonly (readonly [ClientId, number])[];
 }
@@ -17,15 +18,12 @@ export interface OutageHistory {
   omitted: number;
 }
 
-export function createOutageSpan(client: ClientId, from: Micros, to: Micros, isOngoing: boolean): OutageSpan {
-  return { from, to, isOngoing, waits: [[client, between(from, to)]] };
-}
-
 function joinSpans(a: OutageSpan, b: OutageSpan): OutageSpan {
   const waits = new Map(a.waits);
   for (const [client, wait] of b.waits) waits.set(client, (waits.get(client) ?? 0) + wait);
   const isOngoing = a.isOngoing || b.isOngoing;
-  return { from: earlier(a.from, b.from), to: later(a.to, b.to), isOngoing, waits: [...waits] };
+  const isSlow = a.isSlow === true && b.isSlow === true;
+  return { from: earlier(a.from, b.from), to: later(a.to, b.to), isOngoing, isSlow, waits: [...waits] };
 }
 
 /** Adds a span, and joins it with every span that it touches. */
@@ -40,8 +38,8 @@ export function addOutageSpan(history: OutageHistory, span: OutageSpan): void {
   history.omitted += 1;
 }
 
-export function toWriteOutage({ from, to, isOngoing, waits }: OutageSpan): WriteOutage {
+export function toWriteOutage({ from, to, isOngoing, isSlow, waits }: OutageSpan): WriteOutage {
   const longest = waits.reduce((most, [, wait]) => Math.max(most, wait), 0);
   const clients = waits.filter(([, wait]) => 2 * wait >= longest).map(([client]) => client);
-  return { from, to: isOngoing ? undefined : to, clients: clients.sort((a, b) => a - b) };
+  return { from, to: isOngoing ? undefined : to, clients: clients.sort((a, b) => a - b), ...(isSlow && { isSlow }) };
 }

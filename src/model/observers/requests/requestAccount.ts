@@ -10,14 +10,24 @@ import { assertNever, present } from "../../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../../base/ids.ts";
 import { after, between, type Micros, micros, millis, ZERO } from "../../../base/units.ts";
 import type { WorkloadConfig } from "../../protocol/config/config.ts";
+import type { ClusterEvent } from "../../protocol/events/events.ts";
+import { type FaultKind, isFaultKind } from "../../protocol/faults/faultTable.ts";
 import type { RequestCounts } from "../../protocol/report.ts";
 import type { TimeSpan } from "../../protocol/requests/causes.ts";
 import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../../protocol/requests/requests.ts";
 import { ORDINARY_WAIT_FACTOR } from "../../protocol/requests/stalledRequests.ts";
-import { addOutageSpan, createOutageSpan, type OutageHistory } from "./outageHistory.ts";
+import { addOutageSpan, type OutageHistory, type OutageSpan } from "./outageHistory.ts";
 
 /** Without a failure, the timeline shows a wait only if it is this long, and well above the previous latency. */
 const MIN_NOTABLE_WAIT = millis(200);
+
+const LATENCY_FAULTS: ReadonlySet<FaultKind> = new Set(["slow", "distance", "disk"]);
+const DISRUPTING_FACTS: ReadonlySet<ClusterEvent["fact"]["kind"]> = new Set([
+  "becameLeader",
+  "transferStarted",
+  "takeoverEnded",
+  "cutEnded",
+]);
 
 const RATE_OPTIONS = { writes: "writesPerSecond", reads: "readsPerSecond", searches: "searchesPerSecond" } as const;
 
@@ -55,6 +65,8 @@ export interface RequestStream {
   lastLatency: Micros | undefined;
   lastSucceededAt: Micros | undefined;
   lastFailedAt: Micros | undefined;
+  /** The latest fault, repair or change of leader, until a request that began after it succeeds. */
+  disruptedAt: Micros | undefined;
 }
 
 /** The streams of each kind are indexed by the client's slot. */
@@ -81,6 +93,7 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
       lastLatency: undefined,
       lastSucceededAt: undefined,
       lastFailedAt: undefined,
+      disruptedAt: undefined,
     }));
   return {
     writes: createStreams(),
@@ -118,6 +131,21 @@ export function findNotableStretch({ wait, lastLatency }: RequestStream, now: Mi
   if (failedAt !== undefined && failedAt >= activeSince) return activeSince;
   if (lastLatency === undefined) return undefined;
   return now - activeSince >= Math.max(MIN_NOTABLE_WAIT, ORDINARY_WAIT_FACTOR * lastLatency) ? activeSince : undefined;
+}
+
+/** A stretch of the stream's current wait. */
+export function createOutageSpan(stream: RequestStream, from: Micros, to: Micros, isOngoing: boolean): OutageSpan {
+  const isSlow = stream.wait?.failedAt === undefined && stream.disruptedAt === undefined;
+  return { from, to, isOngoing, isSlow, waits: [[stream.client, between(from, to)]] };
+}
+
+/** A short failover or fault fails no write, so only these events tell its wait from a rise in latency. */
+export function recordDisruption({ writes }: RequestAccount, { at, fact }: ClusterEvent): void {
+  const isDisruption =
+    fact.kind === "commandDone"
+      ? isFaultKind(fact.command.kind) && !LATENCY_FAULTS.has(fact.command.kind)
+      : DISRUPTING_FACTS.has(fact.kind);
+  if (isDisruption) for (const stream of writes) stream.disruptedAt = at;
 }
 
 export function recordRequestEvent(account: RequestAccount, event: RequestEvent, workload: WorkloadConfig): void {
@@ -188,8 +216,8 @@ function recordClosing(stream: RequestStream, { startedAt }: RequestEvent): void
   if (startedAt === stream.newestStartedAt) stream.newestOpen -= 1;
 }
 
-function recordSpan(account: RequestAccount, { kind, client }: RequestEvent, from: Micros, to: Micros): void {
-  if (kind === "writes") addOutageSpan(account.writeOutages, createOutageSpan(client, from, to, false));
+function recordSpan(account: RequestAccount, stream: RequestStream, { kind, at }: RequestEvent, from: Micros): void {
+  if (kind === "writes") addOutageSpan(account.writeOutages, createOutageSpan(stream, from, at, false));
 }
 
 function endWait(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
@@ -197,7 +225,7 @@ function endWait(account: RequestAccount, stream: RequestStream, event: RequestE
   const notableSince = findNotableStretch(stream, at);
   if (notableSince !== undefined) {
     if (event.kind === "writes") joinToLastFailure(account, event.client, notableSince);
-    recordSpan(account, event, notableSince, at);
+    recordSpan(account, stream, event, notableSince);
   }
   stream.longestWait = findLongestWait(stream, at);
   stream.wait = undefined;
@@ -210,6 +238,7 @@ function recordSuccess(account: RequestAccount, stream: RequestStream, event: Re
   if (stream.newestOpen > 0 && stream.counts.open > 0) stream.wait = createWait(at, true);
   stream.lastLatency = between(event.startedAt, at);
   stream.lastSucceededAt = at;
+  if (event.startedAt >= (stream.disruptedAt ?? ZERO)) stream.disruptedAt = undefined;
   if (event.kind === "writes") account.writesFailingAt = undefined;
 }
 
@@ -241,7 +270,7 @@ function recordFailure(
     account.writesFailingAt = at;
   }
   if (counts.open > 0) return;
-  recordSpan(account, event, wait.activeSince, at);
+  recordSpan(account, stream, event, wait.activeSince);
   wait.counted = measureWait(wait, at);
   wait.activeSince = undefined;
   if (workload[RATE_OPTIONS[event.kind]] > 0) wait.pausedAt = at;

@@ -11,14 +11,9 @@ import {
   type RequestStatus,
   type RequestsFrame,
 } from "../../protocol/requests/requests.ts";
+import { addOutageSpan, type OutageHistory, type OutageSpan, toWriteOutage } from "./outageHistory.ts";
 import {
-  addOutageSpan,
   createOutageSpan,
-  type OutageHistory,
-  type OutageSpan,
-  toWriteOutage,
-} from "./outageHistory.ts";
-import {
   createRequestCounts,
   findLongestWait,
   findNotableStretch,
@@ -127,7 +122,7 @@ function listOngoingOutages({ writes, writesFailingAt }: RequestAccount, now: Mi
   return writes.flatMap((stream) => {
     const since = findNotableStretch(stream, now);
     if (since === undefined) return [];
-    return { ...createOutageSpan(stream.client, since, now, true), from: earlier(since, writesFailingAt ?? since) };
+    return { ...createOutageSpan(stream, since, now, true), from: earlier(since, writesFailingAt ?? since) };
   });
 }
 

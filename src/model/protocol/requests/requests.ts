@@ -73,6 +73,8 @@ export interface WriteOutage {
   readonly to: Micros | undefined;
   /** The clients that waited at least half as long as the worst affected client. While some still wait, only those count. */
   readonly clients: readonly ClientId[];
+  /** Set if the writes were merely slow: none failed, and no fault or failover held them up. */
+  readonly isSlow?: true;
 }
 
 /** A cluster or shard remembers this many past write outages for the timeline. */

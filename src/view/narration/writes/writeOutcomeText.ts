@@ -5,7 +5,7 @@ import { describeDuration, formatCount } from "../../store/format.ts";
 
 /** Adds up the outages that overlap a span. An outage that outlasts the span counts to its end. */
 export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micros, to: Micros): string {
-  const during = writeOutages.filter((outage) => outage.from <= to && (outage.to ?? to) > from);
+  const during = writeOutages.filter((outage) => !outage.isSlow && outage.from <= to && (outage.to ?? to) > from);
   if (during.length === 0) return "Clients saw no write outage.";
   if (during.some((outage) => outage.to === undefined)) return "Some clients are still waiting to write.";
   const total = during.reduce((sum, outage) => sum + (outage.to ?? to) - Math.max(outage.from, from), 0);

@@ -9,11 +9,7 @@ import { replay } from "../../../../src/model/history/replay.ts";
 import { buildCounts } from "../../../../src/model/observers/buildFrame.ts";
 import { RunMeter } from "../../../../src/model/observers/comparisonMeter.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
-import {
-  addOutageSpan,
-  createOutageSpan,
-  toWriteOutage,
-} from "../../../../src/model/observers/requests/outageHistory.ts";
+import { addOutageSpan, toWriteOutage } from "../../../../src/model/observers/requests/outageHistory.ts";
 import { createRequestAccount, recordRequestEvent } from "../../../../src/model/observers/requests/requestAccount.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
 import { DEFAULT_WORKLOAD, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
@@ -93,6 +89,19 @@ it("stops naming a client that can write again while another client's outage goe
   expect(named).toEqual([[1, 2], [2], [2], [2]].map((clients) => clients.map(clientId)));
 });
 
+it.each([
+  ["a rise in latency", "sync", { do: "distance", replica: "r3", extra: "150ms" }, true],
+  ["a short failover", "quorum", { do: "crash", replica: "r1" }, undefined],
+  ["a short pause of a synchronous follower", "sync", { do: "pause", replica: "r3", for: "600ms" }, undefined],
+])("tells slow writes from an outage after %s, although no write fails", (_, mode, action, isSlow) => {
+  const workload = { writesPerSecond: 30, clientTimeout: "5s" };
+  const requests = requestsOf(
+    runTo({ cluster: { mode, leader: "r1" }, workload, actions: [{ at: "2s", ...action }] }, 4),
+  );
+  expect(requests.writes.failed).toBe(0);
+  expect(new Set(requests.writeOutages.map((outage) => outage.isSlow))).toEqual(new Set([isSlow]));
+});
+
 it("shows no outage in a cluster that is merely slow", () => {
   const run = runTo(
     {
@@ -116,7 +125,7 @@ it("remembers only open requests, and a bounded number of outages", () => {
   expect(monitorOf(run.state).openRequests.size).toBe(run.state.clients.flatMap(({ open }) => open).length);
   const history = { spans: [], omitted: 0 };
   for (let at = 0; at < MAX_WRITE_OUTAGES + 7; at += 1)
-    addOutageSpan(history, createOutageSpan(clientId(1), seconds(at), seconds(at + 0.5), false));
+    addOutageSpan(history, { from: seconds(at), to: seconds(at + 0.5), isOngoing: false, waits: [] });
   expect([history.spans.length, history.omitted]).toEqual([MAX_WRITE_OUTAGES, 7]);
 });
 

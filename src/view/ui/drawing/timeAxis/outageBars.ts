@@ -1,5 +1,5 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
-import { plural } from "../../../../base/formatText.ts";
+import { capitalize, plural } from "../../../../base/formatText.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
@@ -15,7 +15,7 @@ const MAX_NAMES = 4;
 /** The outages of more shards than this are described together. */
 const MAX_SHARD_LINES = 8;
 
-export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure"> {
+export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure" | "isSlow"> {
   /** For example " for c1" or " in shard A". Empty if the outage affects everyone. */
   readonly scope: string;
 }
@@ -52,6 +52,7 @@ export function buildOutageBars(history: OutageHistory, clientCount: number): Ou
     from: outage.from,
     to: outage.to,
     ...(outage.figure !== undefined && { figure: outage.figure }),
+    ...(outage.isSlow && { isSlow: true }),
     scope: `${nameClients(outage, clientCount)}${shards}`,
   });
   return {
@@ -62,8 +63,12 @@ export function buildOutageBars(history: OutageHistory, clientCount: number): Ou
 }
 
 /** A bar's labels, longest first. An ongoing outage is measured up to `end`. */
-export function listOutageLabels({ from, to, scope, figure }: OutageBar, end: number): readonly [string, ...string[]] {
+export function listOutageLabels(
+  { from, to, scope, figure, isSlow }: OutageBar,
+  end: number,
+): readonly [string, ...string[]] {
   const length = figure === "" ? "" : `, ${figure ?? formatDuration((to ?? end) - from)}`;
+  if (isSlow) return [`slow writes${scope}${length}`, "slow writes", "slow"];
   const brief = figure ? `outage${length}` : "write outage";
   return [`write outage${scope}${length}`, `outage${scope}${length}`, brief, figure || "outage"];
 }
@@ -79,15 +84,16 @@ export function describeOutagesAt(
   now: number,
 ): readonly string[] {
   const end = knownUntil ?? now;
-  const describe = (bars: readonly OutageBar[], subject: string) => {
+  const describe = (bars: readonly OutageBar[], prefix: string) => {
     const bar = findOutageAt(bars, at, end);
     if (bar === undefined) return [];
     const { from, to, scope, figure } = bar;
     const times = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
+    const subject = capitalize(`${prefix}${bar.isSlow ? "slow writes" : "write outage"}`);
     return [`${subject}${scope} ${times} (${figure || formatDuration((to ?? end) - from)})`];
   };
-  const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: write outage`));
-  return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "Write outage") : lines;
+  const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: `));
+  return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "") : lines;
 }
 
 export function describeOmittedOutages(omitted: number): string {

@@ -11,7 +11,7 @@ interface AxisLabelsProps {
 }
 
 export function AxisLabels({ kind, rows, isOfShards }: AxisLabelsProps) {
-  const hasOutages = useView((state) => selectVisibleOutages(state).overall.length > 0);
+  const hasOutages = useView((state) => selectVisibleOutages(state).overall.some(({ isSlow }) => !isSlow));
   const namesOutages = (isOfShards || !rows.isBrief) && rows.outages.height >= rows.labelHeight;
   // The name stands beside the first of the two rows for leaders.
   const hasTwoRows = kind.hasTerms && !isOfShards && rows.band.height >= 2 * rows.labelHeight;

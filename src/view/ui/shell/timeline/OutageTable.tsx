@@ -15,7 +15,10 @@ export function OutageTable({ maxRows }: { readonly maxRows: number }) {
   const hidden = omitted + Math.max(0, rows.length - maxRows);
   return (
     <table>
-      <caption>Write outages{hidden === 0 ? "" : ` (${describeOmittedOutages(hidden)})`}</caption>
+      <caption>
+        {rows.every(({ isSlow }) => isSlow) ? "Slow writes" : "Write outages"}
+        {hidden === 0 ? "" : ` (${describeOmittedOutages(hidden)})`}
+      </caption>
       <thead>
         <tr>
           {isSharded ? <th scope="col">Shard</th> : null}
@@ -25,10 +28,13 @@ export function OutageTable({ maxRows }: { readonly maxRows: number }) {
         </tr>
       </thead>
       <tbody>
-        {rows.slice(-maxRows).map(({ shard, clients, from, to }) => (
+        {rows.slice(-maxRows).map(({ shard, clients, from, to, isSlow }) => (
           <tr key={`${shard} ${from}`}>
             {isSharded ? <td>{shardName(shard)}</td> : null}
-            <td>{formatNames(clients)}</td>
+            <td>
+              {formatNames(clients)}
+              {isSlow ? " (only slow)" : ""}
+            </td>
             <td>{formatClock(from)}</td>
             <td>{to === undefined ? "now" : formatClock(to)}</td>
           </tr>

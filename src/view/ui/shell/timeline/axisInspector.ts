@@ -102,7 +102,7 @@ export class AxisInspector {
     const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? place.now);
     const texts = {
       band: kind.bandText(reading),
-      outages: outage === undefined ? "" : formatDuration(at - outage.from),
+      outages: outage === undefined || outage.isSlow ? "" : formatDuration(at - outage.from),
     };
     this.#showLabels?.(reading, texts, point !== undefined);
     this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(reading)], point.x);

@@ -27,17 +27,18 @@ function placeBars({ outages, now, width, xOf }: AxisPaintData, bars: readonly O
   });
 }
 
+/** Writes that were merely slow get only an outline. */
 function paintBar(
   context: CanvasRenderingContext2D,
   { ink }: AxisPaintData,
-  { left, right }: PlacedBar,
+  { bar, left, right }: PlacedBar,
   { top, height }: AxisRow,
 ): void {
-  context.fillStyle = ink.amber;
+  context.fillStyle = bar.isSlow && height >= MIN_HATCHED_HEIGHT ? ink.panel : ink.amber;
   context.fillRect(left, top, right - left, height);
   if (height < MIN_HATCHED_HEIGHT) return;
   context.beginPath();
-  for (let x = left - height; x < right; x += HATCH_SPACING) {
+  for (let x = left - height; !bar.isSlow && x < right; x += HATCH_SPACING) {
     const [start, end] = [Math.max(left, x), Math.min(right, x + height)];
     context.moveTo(start, top + height - (start - x));
     context.lineTo(end, top + height - (end - x));
@@ -65,11 +66,12 @@ function paintLabel(
     // The extra margin keeps a label nearer to its own bar than to the previous bar.
     if (!isInside && width + 2 * TEXT_MARGIN > left - freeFrom) continue;
     // The label's background covers the hatching, or the lag that rises behind the row.
-    context.fillStyle = isInside ? ink.amber : ink.panel;
+    const isOnAmber = isInside && !bar.isSlow;
+    context.fillStyle = isOnAmber ? ink.amber : ink.panel;
     if (isInside) context.fillRect(left + 1, top + 1, right - left - 2, height - 2);
     else context.fillRect(left - width, top, width, height);
     context.font = ink.strong;
-    context.fillStyle = isInside ? ink.onAmber : ink.amberText;
+    context.fillStyle = isOnAmber ? ink.onAmber : ink.amberText;
     context.fillText(label, (isInside ? left + 1 : left - width) + TEXT_MARGIN, top + (height + 1) / 2);
     return;
   }

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { LANES, layoutAxisRows, layoutShardRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
+import { describeWriteOutages } from "../../../../../src/view/narration/writes/writeOutcomeText.ts";
 import { countFailedWrites } from "../../../../../src/view/store/requests/failedRequests.ts";
 import { NO_OUTAGES } from "../../../../../src/view/store/requests/outageHistory.ts";
 import {
@@ -44,6 +45,19 @@ it.each([
   ],
 ])("labels the outages of %s", async (_, options, expected) => {
   expect((await openRun(options)).labels()).toEqual(expected);
+});
+
+it("does not call a rise in latency an outage, on the timeline or in a story", async () => {
+  const actions = [
+    { at: "2s", do: "distance", replica: "r3", extra: "90ms" },
+    { at: "5s", do: "setMode", mode: "sync" },
+  ];
+  const { store, bars, labels } = await openRun({ cluster: { leader: "r1" }, actions });
+  for (const label of labels()) expect(label).toMatch(/^slow writes/);
+  const { from } = present(bars().overall[0], "a bar");
+  expect(describeOutagesAt(bars(), from, END)).toEqual([expect.stringMatching(/^Slow writes/)]);
+  const requests = present(store.getState().requests, "the requests");
+  expect(describeWriteOutages(requests, from, END)).toBe("Clients saw no write outage.");
 });
 
 it("keeps later outages after seeking backwards, until the run branches", async () => {
