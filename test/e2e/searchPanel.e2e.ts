@@ -73,8 +73,9 @@ test("the headline keeps its size, and the field shows a long product name whole
   await searchStaleReplica(page);
   await expect(headline(page)).toHaveCSS("font-size", "30px");
   await page.getByRole("tab", { name: /^r4/ }).click();
-  await expect(headline(page)).toHaveText("r4’s results are correct.");
-  await expect(headline(page)).toHaveCSS("font-size", "30px");
+  // The partition is more important than correct results.
+  await expect(page.locator(".steps-reason")).toHaveText("r4’s results are correct.");
+  await expect(page.locator(".steps-reason")).toBeInViewport({ ratio: 0.99 });
   const field = page.getByRole("textbox", { name: "Search products" });
   await field.fill("Hedgehog sleeping bag");
   await page.getByRole("button", { name: /^Hedgehog 3-season/ }).click();

@@ -1,5 +1,5 @@
 /** Narrates the search panel's preview. */
-import { narrateStorefront } from "../../../narration/search/storefrontStories.ts";
+import { narrateSearch } from "../../../narration/search/searchHeadline.ts";
 import { createStoryContext } from "../../../narration/storyContext.ts";
 import type { Story } from "../../../narration/storyTypes.ts";
 import { useEqualView } from "./appContext.ts";
@@ -11,6 +11,6 @@ export function useCustomerStory(): Story | undefined {
   return useEqualView((state) => {
     const { config } = state;
     if (watching === undefined || config === undefined || state.sharded !== undefined) return undefined;
-    return narrateStorefront(createStoryContext(state, config), watching);
+    return narrateSearch(createStoryContext(state, config), watching);
   });
 }

@@ -1,0 +1,28 @@
+/** Decides whether the search panel's preview or the cluster has the more important news. */
+import { selectStory } from "../selectStory.ts";
+import type { StoryContext } from "../storyContext.ts";
+import { findRecentLoss } from "../storyHistory.ts";
+import type { Story } from "../storyTypes.ts";
+import { narrateStorefront, type StorefrontContext } from "./storefrontStories.ts";
+
+/** True during an election, a failover or an outage, and after a loss. */
+function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: StoryContext): boolean {
+  const hasLoss = warnsOfLoss === true || losses.doomed > 0 || findRecentLoss(past) !== undefined;
+  return explains !== undefined || health.candidates.length > 0 || hasLoss;
+}
+
+/** Wrong results keep the headline. Correct ones give way to urgent news, and a client's missing answer to an outage. */
+export function narrateSearch(context: StoryContext, watching: StorefrontContext): Story {
+  const search = narrateStorefront(context, watching);
+  const cluster = selectStory(context.facts);
+  const { answer, isInstead } = watching;
+  const givesWay =
+    answer === undefined
+      ? !isInstead && cluster.explains === "writeOutage"
+      : !answer.isWrong && isUrgent(cluster, context);
+  if (!givesWay) return search;
+  const { sentence, warnsOfLoss, step } = cluster;
+  // During a partition, the search's own suggestion leads to a stale result. A what-if control does not fit below the panel.
+  const next = context.facts.cuts.length > 0 ? search : step?.action.kind !== "again" && step && { step };
+  return { ...next, sentence, reason: search.sentence, ...(warnsOfLoss && { warnsOfLoss }) };
+}
