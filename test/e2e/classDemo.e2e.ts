@@ -21,7 +21,7 @@ test.use({ viewport: { width: 1280, height: 720 } });
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole("button", { name, exact: true });
 const story = (page: Page) => page.getByRole("region", { name: "What happens" });
-const counters = (page: Page) => page.getByRole("region", { name: "Acknowledged and lost writes" });
+
 const modeResults = (page: Page) => verdict(page).locator("> span");
 
 async function readSeconds(page: Page): Promise<number> {
@@ -154,9 +154,9 @@ test("the class sees what a slow follower and a partition cost in each mode", as
   await expectAccessible(page, "the results of three modes");
 
   await page.keyboard.press("f");
-  await expect(page.locator("[data-presenter]")).toBeAttached();
-  const presented = button(counters(page), /^.+:/);
-  await expect(presented).toHaveText([asynchronous.replace("Async", "Asynchronous"), quorum, leaderless]);
+  await expect(page.locator("[data-projector]")).toBeAttached();
+  const presented = modeResults(page);
+  await expect(presented).toHaveText([asynchronous, leaderless]);
   for (const one of await presented.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
   await page.keyboard.press("Escape");
 

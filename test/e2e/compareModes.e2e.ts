@@ -133,7 +133,7 @@ test("class mode plays the runs with their counters, then shows a large table", 
 test("no replica is cut off when a presenter compares the modes", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await page.keyboard.press("f");
-  await expect(page.locator("html")).toHaveAttribute("data-presenter");
+  await expect(page.locator("html")).toHaveAttribute("data-projector");
   await page.keyboard.press("m");
   const dialog = page.getByRole("dialog", { name: "Compare" });
   await dialog.getByRole("button", { name: "Pause" }).click();

@@ -142,7 +142,7 @@ for (const count of RAFT.counts)
     await stepForward(page);
     await page.locator(".foot-actions").getByText("Search", { exact: true }).click();
     await chooseFromMainMenu(page, /^Present/);
-    await expect(page.locator(".present")).toBeVisible();
+    await expect(page.locator("[data-projector]")).toBeVisible();
     await expect(page.locator(".message-label:visible")).toHaveCount(count - 1);
     await expect.poll(() => page.locator(".stage").evaluate(findOverlaps)).toEqual([]);
   });

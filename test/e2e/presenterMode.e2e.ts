@@ -1,7 +1,7 @@
 // Presents a lesson by keyboard with the lecturer's window open, and checks that both windows stay in sync.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, disableFullscreen, openApp, replica, resize, skipAhead } from "./appDriver.ts";
+import { clock, disableFullscreen, headline, openApp, replica, resize, skipAhead } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -194,13 +194,13 @@ test("without a lesson each press goes to the next key event, and Escape restore
   const diagram = page.getByRole("region", { name: "Space-time diagram" });
   await expect(diagram).toBeVisible();
   await page.keyboard.press("f");
-  await expect(title(page)).toBeVisible();
+  await expect(page.locator("[data-projector]")).toBeVisible();
   await expect(diagram).toBeInViewport({ ratio: 0.9 });
 
   await page.keyboard.press("k");
-  await expect(diagram.getByRole("group", { name: "Compact cluster" })).toContainText(/r\d down/);
+  await expect(headline(page)).toContainText(/r\d is down/);
   await page.keyboard.press("PageDown");
-  await expect(show(page).getByText(/is a candidate|checking whether it could win/)).toBeVisible();
+  await expect(page.locator(".steps").getByText(/is a candidate|checking whether it could win/)).toBeVisible();
   const election = await clock(page).innerText();
   await page.keyboard.press("ArrowRight");
   await expect(clock(page)).not.toHaveText(election);
@@ -210,7 +210,7 @@ test("without a lesson each press goes to the next key event, and Escape restore
   await page.keyboard.press("ArrowLeft");
   await expect(clock(page)).not.toHaveText(election);
   // Presses that come faster than the run is computed all count.
-  for (const key of ["Space", "PageDown"]) await page.keyboard.press(key);
+  for (const key of ["ArrowDown", "PageDown"]) await page.keyboard.press(key);
   await expect(clock(page)).toHaveText(elected);
 
   // Presentation remotes send F5 to start a slide show.

@@ -74,7 +74,7 @@ async function operate(page: Page, rng: RngState, { point }: VisibleControl): Pr
 async function escapeToCluster(page: Page): Promise<boolean> {
   const cluster = page.locator(".app-stage > :is(.stage, .shards)");
   const layers = page.locator(
-    "[role=dialog], [role=alertdialog], [role=menu], .app-side, .lesson, [data-presenter] .app",
+    "[role=dialog], [role=alertdialog], [role=menu], .app-side, .lesson, [data-presenter] .app, [data-projector] .app",
   );
   for (let presses = 0; presses < MAX_ESCAPES; presses += 1) {
     await page.keyboard.press("Escape");

@@ -34,7 +34,7 @@ test("the rush hour opens during a presentation", async ({ still: page }) => {
   await page.keyboard.press("f");
   await expect(page.getByRole("region", { name: "Presentation" })).toBeVisible();
   await openFromPalette(page);
-  await expect(page.locator(".diagram-story")).toContainText("End the presentation");
+  await expect(page.locator("[data-projector] .diagram-story")).toBeVisible();
   await expect(page.getByRole("button", { name: "Kill r3" })).toBeVisible();
 });
 

@@ -5,6 +5,7 @@ import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/timeline/playbackSpeeds.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { extractFrameState } from "../store/applyFrame.ts";
+import { hasLessonText } from "../store/lessons/lessonText.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { type ConfigChangeNotice, queueConfigChange } from "./configQueue.ts";
@@ -47,7 +48,7 @@ export async function dispatchCommand(
 ): Promise<boolean> {
   const { session, store } = services;
   const { presents, playbackRate, leaveNotice, notify } = store.getState();
-  const isForClass = options.resume === "whenPresenting" && presents;
+  const isForClass = options.resume === "whenPresenting" && presents && hasLessonText(store.getState());
   if (isForClass) leaveNotice();
   // A follower that is cut off times out before anyone could send a write by hand.
   const { sheetOpen, panel } = store.getState();

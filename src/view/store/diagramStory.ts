@@ -13,7 +13,5 @@ export function isNarratedDiagram(picture: string | undefined): boolean {
 /** False in lessons and puzzles, which have their own text. */
 export function hasDiagramStory(state: ViewState): boolean {
   if (!isNarratedDiagram(state.picture) || state.opensLesson !== undefined) return false;
-  // The story would replace the presenter panel, which hosts the class session.
-  if (state.presenting?.classSession !== undefined) return false;
   return !isLessonOpen(state) && !isExploringLesson(state) && !isPuzzleOpen(state);
 }

@@ -7,6 +7,16 @@ export function hasLessonText(state: ViewState): boolean {
   return isLessonOpen(state) || isPuzzleOpen(state) || state.opensLesson?.chapter !== undefined;
 }
 
+/** A presented lesson replaces the page's controls and shortcuts with its slides. A puzzle keeps them. */
+export function showsSlides(state: ViewState): boolean {
+  return state.presents && hasLessonText(state) && !isPuzzleOpen(state);
+}
+
+/** Without a lesson or puzzle, a presentation is the ordinary screen, enlarged. */
+export function isScreenEnlarged(state: ViewState): boolean {
+  return state.presents && !hasLessonText(state);
+}
+
 /** The verdict and the counters could give away an answer, except while the user experiments with a lesson's run. */
 export function hidesVerdict(state: ViewState): boolean {
   return hasOpenQuestion(state) || (hasLessonText(state) && !isExploringLesson(state));

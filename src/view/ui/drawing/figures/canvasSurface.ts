@@ -45,7 +45,7 @@ export class CanvasSurface {
     const sizes = new ResizeObserver(changed);
     for (const one of [element, ...(options.around ?? [])]) sizes.observe(one);
     const root = new MutationObserver(changed);
-    root.observe(document.documentElement, { attributeFilter: ["data-theme", "data-presenter"] });
+    root.observe(document.documentElement, { attributeFilter: ["data-theme", "data-presenter", "data-projector"] });
     this.#observers = [sizes, root];
     onResolution(changed, signal);
     matchMedia(REDUCED_MOTION_QUERY).addEventListener("change", changed, { signal });

@@ -55,7 +55,6 @@ export interface StageUiState extends MessageUiState {
   /** Keys of the links that the partition line being drawn would block. */
   readonly threatened: ReadonlySet<string>;
   readonly scope: StageScope;
-  readonly hidesClients?: boolean;
   /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
@@ -215,13 +214,13 @@ export class ClusterFigure {
   #buildInput(
     frame: Frame,
     size: StageSize,
-    { scope, trace, readsLogs, pull, reserved, hidesClients, following }: StageUiState,
+    { scope, trace, readsLogs, pull, reserved, following }: StageUiState,
   ): StageInput {
     const faulty = frame.replicas.flatMap((replica) =>
       listMachineFaults(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
-    const shown = buildStageInput(hidesClients ? { ...frame, clients: [] } : frame, scope);
+    const shown = buildStageInput(frame, scope);
     const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
     const controller = this.#controller?.buildInput(frame, size, reserved?.total ?? members.ring.length);
     return {

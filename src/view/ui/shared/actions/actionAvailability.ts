@@ -1,19 +1,14 @@
 /** Says why an action cannot be performed now, for the lists that show the reason beside it. */
-import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
+import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { Action } from "./actionTypes.ts";
 import { whyActionUnavailable } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
-/** A presented puzzle keeps the normal controls and shortcuts. */
-export function hasPresenterControls(state: ViewState): boolean {
-  return state.presents && !isPuzzleOpen(state);
-}
-
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
   const blocked = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
   if (blocked !== undefined) return blocked;
-  if (hasPresenterControls(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
+  if (showsSlides(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;
   const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;
   return state.failure === undefined ? reason : UNAVAILABLE.noRun;

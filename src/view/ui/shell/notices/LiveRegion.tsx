@@ -8,6 +8,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterEvent } from "../../../../model/protocol/events/events.ts";
 import { describeEvent, getEventImportance } from "../../../narration/events/eventText.ts";
 import { getEventContext } from "../../../store/clusterKind.ts";
+import { hasLessonText } from "../../../store/lessons/lessonText.ts";
 import type { RunState } from "../../../store/runState.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
@@ -82,9 +83,9 @@ function hasContextChanged(now: ViewState, before: ViewState): boolean {
   return now.question !== before.question || getHistoryKey(now) !== getHistoryKey(before);
 }
 
-/** The story as shown on the page. Empty during a presentation, which announces its own text. */
+/** The story as shown on the page. Empty in a presented lesson or puzzle, which announces its own text. */
 function getStoryText(state: ViewState): string {
-  const story = state.presents ? undefined : getCurrentStory(state);
+  const story = state.presents && hasLessonText(state) ? undefined : getCurrentStory(state);
   return story === undefined ? "" : [story.sentence, story.reason, story.question].filter(Boolean).join(" ");
 }
 

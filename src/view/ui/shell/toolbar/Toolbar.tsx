@@ -1,8 +1,9 @@
+import { lazyComponent } from "../../shared/controls/lazyComponent.tsx";
 import { ShardSwitcher } from "./ShardSwitcher.tsx";
 import "./bar.css";
 import { ArrowLeft, Menu } from "lucide-react";
 import { type ReactNode, useRef } from "react";
-import { hidesVerdict } from "../../../store/lessons/lessonText.ts";
+import { hidesVerdict, isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
 import { isPageView } from "../../../store/views.ts";
 import { ActionButton } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -15,6 +16,11 @@ import { Verdict } from "./Verdict.tsx";
 import { ViewSwitcher } from "./ViewSwitcher.tsx";
 
 const MenuPopup = lazyPopup("The menu", () => import("./MenuPopup.tsx"));
+const PresenterTools = lazyComponent(
+  "The presenter’s tools",
+  () => import("../../teaching/presenter/PresenterTools.tsx"),
+  { isQuiet: true },
+);
 
 /** Replaces the controls of the run while Compare or the drill hides it. */
 function BackToClusterButton() {
@@ -36,11 +42,12 @@ export function Toolbar(): ReactNode {
   const picture = useView((state) => state.picture);
   const isPage = isPageView(picture);
   const hasVerdict = useView((state) => !hidesVerdict(state)) && !isPage;
+  const isEnlarged = useView(isScreenEnlarged);
   const bar = useRef<HTMLElement>(null);
   const content = useView(({ shard, sharded }) => [picture, shard === undefined, sharded === undefined].join());
-  const level = useCollapseLevel(bar, COLLAPSE_LEVEL.bare, `${content} ${hasVerdict}`);
+  const level = useCollapseLevel(bar, COLLAPSE_LEVEL.bare, `${content} ${hasVerdict} ${isEnlarged}`);
   const hasModes = level < COLLAPSE_LEVEL.noModes;
-  const hasLinks = level < COLLAPSE_LEVEL.noLinks;
+  const hasLinks = level < COLLAPSE_LEVEL.noLinks && !isEnlarged;
   const hasView = level < COLLAPSE_LEVEL.noView;
   const isBare = level >= COLLAPSE_LEVEL.bare;
   return (
@@ -77,6 +84,11 @@ export function Toolbar(): ReactNode {
           <Menu size={18} aria-hidden="true" />
           {hasView ? "Menu" : null}
         </PopupButton>
+        {isEnlarged ? (
+          <section className="row gap-0" aria-label="Presentation">
+            <PresenterTools />
+          </section>
+        ) : null}
       </div>
     </header>
   );

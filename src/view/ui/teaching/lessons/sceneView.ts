@@ -9,7 +9,6 @@ import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import {
   isExploringLesson,
-  isLessonOpen,
   isSceneOnMap,
   selectLessonProgress,
   selectMessageDiagramSpan,
@@ -21,9 +20,7 @@ import {
   listScriptedSearches,
   searchCommandToQuery,
 } from "../../../store/lessons/lessonSearches.ts";
-import { isPuzzleOpen } from "../../../store/lessons/puzzle.ts";
 import { withViews } from "../../../store/openViews.ts";
-import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isPageView, type MainViewName, VIEWS } from "../../../store/views.ts";
@@ -54,11 +51,6 @@ function selectKeptDiagram(state: ViewState): DiagramName | undefined {
   return isDiagramName(picture) && VIEWS[picture].staysInSandbox ? picture : undefined;
 }
 
-/** False in a presentation of the user's own run, which keeps the views that are open. */
-function hasOwnViews(state: ViewState): boolean {
-  return isLessonOpen(state) || isExploringLesson(state) || isPuzzleOpen(state) || state.opensLesson !== undefined;
-}
-
 function useSceneView(): void {
   const { store } = useServices();
   const isMap = useView(isSceneOnMap);
@@ -67,10 +59,7 @@ function useSceneView(): void {
   const keptDiagram = useView(selectKeptDiagram);
   const pair = useView(selectScenePair);
   const count = useView(countVisibleSearches);
-  const hasTaught = useRef(false);
   useEffect(() => {
-    hasTaught.current ||= hasOwnViews(store.getState());
-    if (!hasTaught.current) return;
     // `showPicture` would judge the view by the former run, until the lesson's first frame arrives.
     const show = (picture: MainViewName): void => store.setState((state) => withViews([picture], state));
     if (isMap) show("map");
@@ -103,28 +92,18 @@ export function useLessonLayout(): void {
     const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter(
       (picture) => !isPageView(picture),
     );
-    const keepsViews = !hasOwnViews(store.getState());
-    const keepsSearch = keepsViews && isSearchOpen(store.getState()) && store.getState().question.vector !== undefined;
-    store.setState({
-      showsMarks: false,
-      sheetOpen: keepsSearch,
-      footOpen: false,
-      ...(keepsViews ? {} : { ...withViews([]), watched: undefined }),
-    });
+    store.setState({ showsMarks: false, sheetOpen: false, footOpen: false, watched: undefined, ...withViews([]) });
     return () => {
-      // Compare, the drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
+      // Compare, the drill, or a diagram with its own story replaces the lesson and must stay open.
       const now = store.getState();
-      const staysOpen =
-        isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
-      // A presentation of the user's own run shares the search panel with the page.
-      const isPanelOpen = (keepsViews && !hasOwnViews(now) && now.sheetOpen) || (sheetOpen && !keepsSearch);
-      store.setState({ showsMarks, sheetOpen: isPanelOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
+      const staysOpen = isPageView(now.picture) || (!hadLesson.current && hasDiagramStory(now));
+      store.setState({ showsMarks, sheetOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
-  // A presentation stays mounted when it moves on from the user's own run to a lesson.
-  const presentsLesson = useView((state) => state.presents && hasOwnViews(state));
+  // A puzzle stays mounted when its presentation starts.
+  const presents = useView((state) => state.presents);
   useLayoutEffect(() => {
-    if (presentsLesson) store.setState({ sheetOpen: false, watched: undefined });
-  }, [store, presentsLesson]);
+    if (presents) store.setState({ sheetOpen: false, watched: undefined });
+  }, [store, presents]);
   useSceneView();
 }

@@ -2,6 +2,7 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import type { ClassCustomers, ClientAudience } from "../../../store/lessons/lectureState.ts";
+import { showsSlides } from "../../../store/lessons/lessonText.ts";
 import { updateClassSession } from "../../../store/lessons/updateClassSession.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
@@ -82,6 +83,7 @@ export function CustomerSummary({ classSession }: { readonly classSession: Class
   const customers = useView(({ presenting }) => presenting?.classSession?.customers);
   const isSent = useView((state) => getPhoneShop(state)?.key === MANUAL_SHOP_KEY);
   const isMarked = useView((state) => getPhoneShop(state)?.key === state.presenting?.classSession?.toldIn);
+  const hasKeys = useView(showsSlides);
   // Render nothing in a lesson if no phones are connected.
   if (customers === undefined || classSession.customers === "" || (classSession.here === 0 && !isSent)) return null;
   const { orders } = customers;
@@ -100,7 +102,7 @@ export function CustomerSummary({ classSession }: { readonly classSession: Class
         {hasStale || isMarked || isSent ? (
           <Button
             className="unbroken"
-            title={`${classSession.tell} (O)`}
+            title={hasKeys ? `${classSession.tell} (O)` : undefined}
             onClick={() => handlePresenterInput(services, "tell")}
           >
             {classSession.tell}

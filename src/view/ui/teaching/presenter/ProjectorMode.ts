@@ -1,4 +1,4 @@
-/** Adapts the page to a projector for views that replace the presenter panel with their own text. */
+/** Adapts the page to a projector for a puzzle, which has its own text in place of slides. */
 import { useEffect } from "react";
 import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { enterFullscreen } from "../../shared/actions/fullscreen.ts";

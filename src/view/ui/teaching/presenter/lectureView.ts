@@ -2,6 +2,8 @@
 import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { formatWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
 import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
+import { selectStory } from "../../../narration/selectStory.ts";
+import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import {
   getOtherVotingRound,
   isLessonLoading,
@@ -37,7 +39,6 @@ import { getLectureTiming } from "./timetable.ts";
 import { buildVoteOptions } from "./voteOptions.ts";
 import { adviseLecturer, buildClassSessionView, describeHandCount, summarizeVotes } from "./voteSummary.ts";
 import type { LectureOption, LectureView } from "./windowChannel.ts";
-import { getPresentedStory } from "./withoutLesson.ts";
 
 function buildOptions(state: ViewState, progress: LessonProgress): LectureOption[] {
   const question = getSceneQuestion(progress);
@@ -97,7 +98,7 @@ const EMPTY_LESSON_FIELDS = {
 /** The view for a sandbox or a run without a lesson: its story and latest notice. */
 function buildRunView(state: ViewState) {
   const isTried = isExploringLesson(state);
-  const { sentence, reason } = getPresentedStory(state);
+  const { sentence, reason } = state.shownStory ?? selectShardedStory(state) ?? selectStory(state);
   const words = isTried ? describeSandbox(state) : { title: sentence, more: reason };
   // A notice about branches and undo is of no use to a class, and would hide the story's reason.
   const notice = state.notice?.offers === "undo" ? undefined : state.notice;
@@ -107,7 +108,7 @@ function buildRunView(state: ViewState) {
     more: notice?.text ?? words.more,
     notes: isTried
       ? "Experiment with K, D, C, plus and minus. Press X or Next to return to the unchanged lesson."
-      : "Next jumps to the next event. In the projector window, Enter takes the suggested action, and K, D, C, plus and minus change the run.",
+      : "Next jumps to the next event. The projector window has the usual controls and shortcuts.",
   };
 }
 

@@ -40,6 +40,7 @@ function waitForFreshFrame({ frames }: AppServices): Promise<void> {
   });
 }
 
+/** While the Write panel is open, a remote moves by the product's steps, which are not key events. */
 function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): void {
   const { session, store, frames } = services;
   const queue = seekQueues.get(session) ?? new SerialQueue();
@@ -48,7 +49,9 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   void queue.take(async () => {
     if (seekQueues.get(session) !== queue || !store.getState().presents) return;
     const before = placeNow();
-    await performAction(actionById(id), services);
+    const { sheetOpen, panel } = store.getState();
+    const step = id === "turnAfter" ? "step" : "stepBack";
+    await performAction(actionById(sheetOpen && panel === "write" ? step : id), services);
     await waitForFreshFrame(services);
     // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
     if (id === "turnAfter" && placeNow() === before) seekQueues.delete(session);

@@ -2,6 +2,7 @@
 
 import type { PresenterButton } from "../../../store/lessons/lectureState.ts";
 import { WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
+import { isKeyHandledByTarget } from "../../shared/actions/keyboard.ts";
 
 const KEY_BINDINGS: Readonly<Record<string, PresenterButton>> = {
   PageDown: "next",
@@ -32,8 +33,8 @@ export interface PresenterKeyOptions {
   readonly onPress: (press: PresenterButton) => void;
   /** Whether single-character shortcuts are enabled. Keys such as Page Down and Space always work. */
   readonly hasSingleKeys?: () => boolean;
-  /** Gets the first chance to handle Enter. Return true to stop it from advancing the lecture. */
-  readonly onEnter?: () => boolean;
+  /** True while the page's own shortcuts apply, so that only a remote's keys are taken. */
+  readonly isRemoteOnly?: () => boolean;
   /** Called with every other key. Returns true if the key has an effect. */
   readonly onKey: (key: string) => boolean;
 }
@@ -71,13 +72,22 @@ function isKeyNeededByTarget(focused: Element | undefined, key: string, reachedB
   );
 }
 
+/** Whether a key on the ordinary screen counts as a remote's button. The full stop does not, because it steps there. */
+function isRemoteKey({ target, defaultPrevented }: KeyboardEvent, key: string, reachedByPointer: boolean): boolean {
+  if (key.startsWith("Page")) return true;
+  if (defaultPrevented || isKeyHandledByTarget(target, key, reachedByPointer)) return false;
+  const isNavigating =
+    !reachedByPointer && target instanceof Element && target.closest(".app-side, .app-time") !== null;
+  return key === "b" || (key.startsWith("Arrow") && !isNavigating);
+}
+
 function isOnStage(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest(".stage-figure") !== null;
 }
 
 /** Returns a function that removes the listeners. */
 export function installPresenterKeys(options: PresenterKeyOptions): () => void {
-  const { isBlack, onPress, hasSingleKeys = () => true, onEnter, onKey } = options;
+  const { isBlack, onPress, hasSingleKeys = () => true, isRemoteOnly, onKey } = options;
   let reachedByPointer = false;
   const onPointer = () => {
     reachedByPointer = true;
@@ -101,10 +111,10 @@ export function installPresenterKeys(options: PresenterKeyOptions): () => void {
       return step !== undefined || key !== "Escape" || onKey(key);
     }
     if (focused?.closest(POPUP_SELECTOR) != null) return false;
+    if (isRemoteOnly?.() && !isRemoteKey(event, key, reachedByPointer)) return false;
     const isStrayFocus = isOnStage(event.target) && !hasTabbedToStage;
     if (!isStrayFocus && isKeyNeededByTarget(focused, key, reachedByPointer)) return false;
     if (event.repeat) return step !== undefined;
-    if (key === "Enter" && onEnter?.() === true) return true;
     if (step !== undefined) {
       // Some browsers press the focused button when Space is released.
       if (key === " " && focused instanceof HTMLElement) focused.blur();

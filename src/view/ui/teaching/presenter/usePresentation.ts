@@ -1,11 +1,11 @@
 /** Hooks for a presentation: sizes of text, keys, and the connection to the lecturer's window. */
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { performStoryAction } from "../../../controllers/storyActions.ts";
-import type { StoryButton } from "../../../narration/selectStory.ts";
 import { setHistoryLectureId } from "../../../storage/lectureStorage.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import { isExploringLesson, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
+import { isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
 import { ACTIONS } from "../../shared/actions/actions.ts";
 import { closeTopmostLayer, stopPresenting } from "../../shared/actions/dismissibleLayers.ts";
 import { togglePresentation } from "../../shared/actions/fullscreen.ts";
@@ -13,7 +13,6 @@ import { performAction } from "../../shared/actions/performAction.ts";
 import { type AppServices, useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
 import { syncLessonWithRun } from "../lessons/lessonPlayback.ts";
 import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
-import { useLessonLayout } from "../lessons/sceneView.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
 import { leaveFullscreen, onFullscreenExit, openLecturerWindow, startPresenting } from "./presentationLifecycle.ts";
@@ -29,7 +28,6 @@ import {
   type ProjectorMessage,
   type WindowChannel,
 } from "./windowChannel.ts";
-import { handleKeyWithoutLesson } from "./withoutLesson.ts";
 
 /** The lower limit of `--unit`, which scales with the viewport and is 24px at 1920×1080. */
 const MIN_FONT_SIZE_PX = 15;
@@ -37,7 +35,7 @@ const MIN_FONT_SIZE_PX = 15;
 /** The stage's font size at normal scale. */
 const STAGE_FONT_SIZE_PX = 13;
 
-/** Actions of the page whose keys also work during a presentation. */
+/** Actions of the page whose keys also work with a lesson's slides. */
 const ALLOWED_ACTIONS = ACTIONS.filter((action) => action.whenPresenting === "keepsKey");
 
 /** Adapts the sizes of text to the size of the window. */
@@ -57,19 +55,26 @@ export function useProjector(): void {
     // A replica or button that had the focus would take the keys of the lecture.
     if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.blur();
     setSizes();
-    root.dataset.presenter = "";
     // Dark pages are hard to read on a projector, so use the dark theme only if the user chose it explicitly.
     if (theme === "system") store.setState({ theme: "light" });
     window.addEventListener("resize", setSizes);
     return () => {
       window.removeEventListener("resize", setSizes);
-      delete root.dataset.presenter;
       root.style.removeProperty("--unit");
       root.style.removeProperty("--grow");
       store.setState({ theme });
       if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.focus();
     };
   }, [store]);
+  const attribute = useView(isScreenEnlarged) ? "data-projector" : "data-presenter";
+  useLayoutEffect(() => {
+    document.documentElement.setAttribute(attribute, "");
+    return () => document.documentElement.removeAttribute(attribute);
+  }, [attribute]);
+}
+
+function hasPageShortcuts(state: ViewState): boolean {
+  return isScreenEnlarged(state) && state.presenting?.classSession?.showsCode !== true;
 }
 
 function onOtherKey(services: AppServices, key: string): boolean {
@@ -83,32 +88,27 @@ function onOtherKey(services: AppServices, key: string): boolean {
   // Ignore other keys while the QR code hides their effect.
   else if (classSession?.showsCode === true) return key.length === 1;
   else if (key === "v") toggleSecondVote(services);
-  else if (handleSandboxKey(services, key) || handleKeyWithoutLesson(services, key)) return true;
+  else if (handleSandboxKey(services, key)) return true;
   else if (kept !== undefined) void performAction(kept, services);
   // All other keys are ignored, because they would open controls that the class should not see.
   return key.length === 1 || key === "Escape";
 }
 
-function useKeys(step: StoryButton | undefined): void {
+function useKeys(): void {
   const services = useServices();
-  const onEnter = useEffectEvent(() => {
-    if (step === undefined || services.store.getState().presenting?.classSession?.showsCode === true) return false;
-    void performStoryAction(services, step.action);
-    return true;
-  });
   useEffect(() => {
     const stopKeys = installPresenterKeys({
       isBlack: () => services.store.getState().presenting?.isBlack === true,
       onPress: (pressed) => handlePresenterInput(services, pressed),
       hasSingleKeys: () => services.store.getState().singleKeys,
-      onEnter,
+      isRemoteOnly: () => hasPageShortcuts(services.store.getState()),
       onKey: (key) => onOtherKey(services, key),
     });
     const stopScreen = onFullscreenExit(() => stopPresenting(services));
     return () => {
       stopKeys();
       stopScreen();
-      // A puzzle or a diagram's story may take over the presentation, which leaving full screen would end.
+      // A puzzle may take over the presentation, which leaving full screen would end.
       if (!services.store.getState().presents) void leaveFullscreen();
     };
   }, [services]);
@@ -160,15 +160,12 @@ function useLectureAutosave(): void {
   }, [store, id]);
 }
 
-/**
- * Runs a presentation while mounted, and returns its view model. Enter performs `step`, the story's suggested action.
- */
-export function usePresentation(step: StoryButton | undefined): LectureView | undefined {
+/** Runs a presentation while mounted, and returns its view model. */
+export function usePresentation(): LectureView | undefined {
   const services = useServices();
   const chapter = useView((state) => selectLessonProgress(state)?.chapter);
   useProjector();
-  useLessonLayout();
-  useKeys(step);
+  useKeys();
   useEffect(keepScreenOn, []);
   useEffect(() => void notifyOnError(services, () => startPresenting(services)), [services]);
   useEffect(() => (chapter === undefined ? undefined : syncLessonWithRun(services)), [services, chapter]);

@@ -59,11 +59,13 @@ it("closes overlays before leaving a presentation", async () => {
 });
 
 it("presents the open view, and ends the presentation with F or Escape", async () => {
+  // The test DOM sets `navigator.locks` to null, which would cause a notice.
+  Object.defineProperty(navigator, "locks", { value: undefined, configurable: true });
   const { user, store } = await renderApp({ shows: "plain" });
   act(() => store.getState().showPicture("logs"));
   for (const key of ["f", "{Escape}"]) {
     await user.keyboard("f");
-    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
     expect(store.getState().picture).toBe("logs");
     await user.keyboard(key);
     expect(store.getState()).toMatchObject({ presents: false, picture: "logs" });

@@ -10,6 +10,7 @@ import { aRequestStatus, c1, calmCounters, calmRequests } from "../../../../supp
 import { healthyTrio } from "../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { createSandboxScenario } from "../../../../support/sandboxScenario.ts";
 import { getVerdict, openCounts } from "../../../../support/toolbar.ts";
 
 beforeEach(mockDesktopViewport);
@@ -25,7 +26,7 @@ const withWrites = (writes: Partial<RequestStatus>) => ({
 
 it("counts each write once, and keeps a presentation's counter of failed writes when rewinding", async () => {
   const { emit, store } = await renderApp({ frame: healthyTrio });
-  act(() => store.setState({ presents: true, sheetOpen: false }));
+  act(() => store.setState({ presents: true, lesson: createSandboxScenario(), sheetOpen: false }));
   await screen.findByRole("region", { name: "Acknowledged and lost writes" });
   expect(counter(/failed write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));

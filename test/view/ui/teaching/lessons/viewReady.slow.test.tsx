@@ -76,7 +76,7 @@ it("closes the presenter's own search when a lesson starts", async () => {
   const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
   const { store, services, user } = await renderApp({ frame, shows: "plain" });
   await user.keyboard("f");
-  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
   await act(() => openSearch(services));
   await screen.findByRole("region", { name: "Search panel" });
   act(() => store.setState({ lesson, course }));

@@ -1,4 +1,4 @@
-// Tests presenting a run without a lesson: its question, the sandbox shortcuts and the wake lock.
+// Tests presenting a run without a lesson: the ordinary controls, the black screen and the wake lock.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -23,21 +23,28 @@ async function presented() {
   expect(document.activeElement?.closest(".stage-figure")).not.toBeNull();
   act(() => page.services.store.setState({ presents: true }));
   const panel = within(await screen.findByRole("region", { name: "Presentation" }));
+  await waitFor(() => expect(page.services.store.getState().presenting).toBeDefined());
   return { ...page, panel, user: userEvent.setup() };
 }
 
-it("shows the story's question, and performs its action on Enter", async () => {
+it("keeps the story's question, the modes and the ordinary shortcuts", async () => {
   const { panel, user, session } = await presented();
-  expect(panel.getByText("What is lost if one dies?")).toBeVisible();
-  await user.keyboard("{Enter}");
+  expect(screen.getByText("What is lost if one dies?")).toBeVisible();
+  expect(screen.getByLabelText("Replication mode")).toBeVisible();
+  expect(await panel.findByRole("button", { name: "End the presentation" })).toBeVisible();
+  await user.keyboard("k");
   await waitFor(() => expect(session.commands).toMatchObject([{ kind: "crash" }]));
+  await user.keyboard("p");
+  expect(await screen.findByRole("heading", { name: "Partition the network" })).toBeVisible();
 });
 
-it("reports the new write quorum after the minus key", async () => {
-  const { panel, user, session } = await presented();
-  await user.keyboard("-");
-  expect(await panel.findByText("Writes now wait for 1 of 3 replicas instead of 2.")).toBeVisible();
-  expect(session.commands).toMatchObject([{ kind: "setQuorum", writeQuorum: 1 }]);
+it("ignores shortcuts behind the black screen", async () => {
+  const { user, session } = await presented();
+  await user.keyboard("bk");
+  expect(document.querySelector(".app-time")).toHaveAttribute("inert");
+  await user.keyboard("{PageDown}");
+  expect(document.querySelector("[inert]")).toBeNull();
+  expect(session.commands).toEqual([]);
 });
 
 it("leaves the page usable if the presentation ends while the QR code is shown", async () => {

@@ -218,7 +218,7 @@ it("ends a presentation when the table returns", async () => {
   await watch(user, /^The leader crashes/);
   await runCard();
   await act(() => performAction(actionById("present"), services));
-  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
   await act(() => showDrill(services));
   expect(store.getState()).toMatchObject({ picture: "drill", presents: false });
 });

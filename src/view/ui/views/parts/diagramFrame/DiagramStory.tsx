@@ -1,12 +1,8 @@
 /** The story column of a diagram. Render it next to the `DiagramFrame` while `hasDiagramStory` is true. */
 import type { ReactNode } from "react";
 import type { ShownStory } from "../../../../store/viewStore.ts";
-import { stopPresenting } from "../../../shared/actions/dismissibleLayers.ts";
-import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useCurrentStory } from "../../../shared/hooks/diagramLag.ts";
 import { usePublishStory } from "../../../shared/hooks/shownStory.ts";
-import { ProjectorMode } from "../../../teaching/presenter/ProjectorMode.ts";
 import "./diagramStory.css";
 
 interface DiagramStoryProps extends ShownStory {
@@ -16,8 +12,6 @@ interface DiagramStoryProps extends ShownStory {
 }
 
 export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
-  const services = useServices();
-  const presents = useView((state) => state.presents);
   const shown = useCurrentStory(story);
   usePublishStory(shown);
   return (
@@ -26,20 +20,13 @@ export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
       aria-label="What happens"
       data-withheld={shown === story ? undefined : ""}
     >
-      {/* The page's live region is silent during a presentation. */}
-      <div className="diagram-story-text fixed" aria-live={presents ? "polite" : undefined}>
+      <div className="diagram-story-text fixed">
         <h2 className="diagram-story-title bold balanced unringed">{shown.sentence}</h2>
         <p className="quiet">{shown.reason}</p>
       </div>
       {story.question === undefined ? null : <p className="diagram-story-question strong">{story.question}</p>}
       {children}
       {note === undefined ? null : <p className="diagram-story-note quiet">{note}</p>}
-      {presents ? (
-        <p>
-          <ProjectorMode />
-          <LinkButton onPress={() => stopPresenting(services)}>End the presentation</LinkButton>
-        </p>
-      ) : null}
     </section>
   );
 }

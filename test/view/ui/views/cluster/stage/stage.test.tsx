@@ -29,6 +29,7 @@ import {
 import { chooseMenuItem } from "../../../../../support/menus.ts";
 import { renderStage } from "../../../../../support/renderStage.tsx";
 import { Shortcuts } from "../../../../../support/Shortcuts.tsx";
+import { createSandboxScenario } from "../../../../../support/sandboxScenario.ts";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
@@ -561,7 +562,9 @@ describe("the legend", () => {
 describe("a presented stage", () => {
   it("distinguishes uncommitted entries, and explains only the symbols of the simple view", async () => {
     const { services, emit } = await renderStage({ frame: electionOfFive });
-    act(() => services.store.setState({ presents: true, showsMarks: false, sheetOpen: false }));
+    act(() =>
+      services.store.setState({ presents: true, lesson: createSandboxScenario(), showsMarks: false, sheetOpen: false }),
+    );
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);
     expect([...document.querySelectorAll(".stage-log-name")].flatMap(({ textContent }) => textContent || [])).toEqual([

@@ -1,0 +1,142 @@
+/** A lesson's panel below the stage, with the text, answers and controls that the class sees. */
+import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
+import {
+  getLessonPauseReason,
+  getSceneQuestion,
+  isExploringLesson,
+  selectLessonProgress,
+} from "../../../store/lessons/lessonProgress.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { LessonSearchResults } from "../lessons/LessonSearchResults.tsx";
+import { OtherModeLink } from "../lessons/QuestionOutcome.tsx";
+import { SandboxButtons } from "../lessons/SandboxPanel.tsx";
+import { SceneMetricDisplay } from "../lessons/SceneMetricDisplay.tsx";
+import { openSandbox } from "../lessons/sandbox.ts";
+import { UnbrokenText } from "../lessons/UnbrokenText.tsx";
+import "../lessons/lesson.css";
+import { getUpcomingShopKey } from "../../../store/lessons/staleMarks.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { LoadingBar } from "../lessons/LoadingBar.tsx";
+import { useLessonLayout } from "../lessons/sceneView.ts";
+import { CustomerSummary } from "./CustomerSummary.tsx";
+import { ExerciseActions } from "./ExerciseActions.tsx";
+import { ExerciseChart } from "./ExerciseChart.tsx";
+import { ResponseCount } from "./JoinCode.tsx";
+import { ElapsedTime } from "./LectureClock.tsx";
+import { PresentationFooter } from "./PresentationFooter.tsx";
+import { handlePresenterInput, setHandCount, toggleSecondVote } from "./presenterActions.ts";
+import { CommonMistakeNote, fillsOneColumn, VoteCountList } from "./VoteCountList.tsx";
+import { canDrawVoteFlow, VoteFlowChart } from "./VoteFlowChart.tsx";
+import type { LectureView } from "./windowChannel.ts";
+import "./votes.css";
+import "./present.css";
+import "./presentedLesson.css";
+
+function LessonControls({ lecture }: { readonly lecture: LectureView }) {
+  const services = useServices();
+  const { next, otherVote, talkingSince } = lecture;
+  const progress = useView((state) => (isLessonLoading(state) ? undefined : selectLessonProgress(state)));
+  const answered = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
+  const canMark = useView((state) => getUpcomingShopKey(state) !== undefined);
+  const isHeld = useView((state) => getLessonPauseReason(state) !== undefined);
+  return (
+    <div className="present-steps rows fixed to-middle">
+      {talkingSince === null ? null : (
+        <p className="medium bold">
+          <ElapsedTime since={talkingSince} name="Discussion time" />
+        </p>
+      )}
+      {next === "" ? null : (
+        <Button className="large" kind="main" onClick={() => handlePresenterInput(services, "next")}>
+          {next}
+        </Button>
+      )}
+      {otherVote === "" ? null : <LinkButton onPress={() => toggleSecondVote(services)}>{otherVote}</LinkButton>}
+      {canMark ? (
+        <LinkButton onPress={() => handlePresenterInput(services, "tell")}>{lecture.room?.tell}</LinkButton>
+      ) : null}
+      {answered === undefined ? null : <OtherModeLink question={answered} />}
+      {isHeld && progress !== undefined ? (
+        <LinkButton onPress={() => openSandbox(services)}>X: what if…</LinkButton>
+      ) : null}
+    </div>
+  );
+}
+
+/** Shows the vote counts or, after two rounds on phones, how the answers changed. */
+function VoteResults({ lecture }: { readonly lecture: LectureView }) {
+  const services = useServices();
+  const moves = { options: lecture.options, moves: lecture.room?.moves ?? [] };
+  if (canDrawVoteFlow(moves)) return <VoteFlowChart {...moves} />;
+  return <VoteCountList lecture={lecture} isPublic onCount={(place, hands) => setHandCount(services, place, hands)} />;
+}
+
+interface SlidesProps {
+  /** Undefined until the lecture has started. */
+  readonly lecture: LectureView | undefined;
+  readonly isCovered: boolean;
+}
+
+export function Slides({ lecture, isCovered }: SlidesProps) {
+  const services = useServices();
+  const isChangeable = useView(isExploringLesson);
+  useLessonLayout();
+  if (lecture === undefined) return null;
+  const { premise, title, more, actions, isVoting, options, room: classSession } = lecture;
+  const hasAnswers = isChangeable || options.length > 0 || actions.length > 0;
+  // The explanation of a wrong answer takes the place of the answers, unless it refers to a curve by its number.
+  const showsAnswers = hasAnswers && (lecture.refutation === "" || options.some(({ curve }) => curve !== ""));
+  // A long remark on the figures beside it stays small, because those figures need the space.
+  const isRemark = isChangeable || actions.length > 0 || (lecture.hasSecond && !isVoting && options.length > 0);
+  return (
+    <>
+      <section
+        className="present column fixed line-above"
+        aria-label="Presentation"
+        inert={isCovered}
+        data-scripted={isChangeable ? undefined : ""}
+        data-refuted={lecture.refutation === "" ? undefined : ""}
+        data-tall={!isChangeable && fillsOneColumn(options) ? "" : undefined}
+      >
+        {classSession === null ? null : <CustomerSummary classSession={classSession} />}
+        <p className="present-premise" aria-live="polite">
+          {premise}
+        </p>
+        <div className="present-main row gap-4 grow low">
+          <div className="present-body">
+            <div className="present-text grow breaks">
+              <div role="status">
+                <h1 className="present-title bold balanced" data-alone={hasAnswers ? undefined : ""}>
+                  <UnbrokenText text={title} />
+                </h1>
+                <div className="present-notes">
+                  <p className={isRemark ? "small quiet balanced" : "medium quiet"}>{more}</p>
+                  <CommonMistakeNote lecture={lecture} onTry={() => handlePresenterInput(services, "try")} />
+                </div>
+              </div>
+
+              <SceneMetricDisplay />
+              <LoadingBar />
+            </div>
+            <div className="present-evidence">
+              <LessonSearchResults />
+              {showsAnswers ? (
+                <div className="present-choices grow">
+                  {isChangeable ? <SandboxButtons /> : <VoteResults lecture={lecture} />}
+                  <ExerciseActions actions={actions} />
+                </div>
+              ) : null}
+              {classSession !== null && (isVoting || classSession.isPlaying === true) ? (
+                <ResponseCount classSession={classSession} />
+              ) : null}
+            </div>
+          </div>
+          <LessonControls lecture={lecture} />
+        </div>
+        <PresentationFooter />
+      </section>
+      <ExerciseChart />
+    </>
+  );
+}

@@ -1,0 +1,9 @@
+import { createLessonProgress } from "../../src/view/store/lessons/lessonProgress.ts";
+import type { LoadedScenario } from "../../src/view/store/uiState.ts";
+import { lessonNamed } from "./lessonStops.ts";
+
+/** The store's `lesson` while the user experiments with a lesson's run. */
+export function createSandboxScenario(): LoadedScenario {
+  const lesson = lessonNamed("just-saved");
+  return { ...lesson, chapter: undefined, within: { lesson, left: createLessonProgress(lesson.chapter, []) } };
+}
