@@ -58,6 +58,7 @@ test("a replica and a vote request can be inspected by keyboard, up to the refus
 test("the Write panel keeps what was typed while a message is inspected", async ({ page }) => {
   await page.getByRole("button", { name: "Write", exact: true }).click();
   const price = page.locator(".write-price input");
+  await expect(price).not.toHaveValue("");
   await price.fill("77");
   await voteLabels(page).first().click();
   await expect(title(page)).toContainText("RequestVote");

@@ -58,6 +58,8 @@ function findOwnVersion({ peerDisk, snapshot }: Disk, id: string | undefined): D
 function readReplica(state: ClusterState, member: Member, message: MessageContents | undefined): InspectedReplica {
   const { alive, status, disk } = member;
   const { currentTerm, votedFor } = alive ? status : disk;
+  const summary = message?.summary;
+  const compared = summary?.kind === "appendEntries" ? [summary.prevLogIndex, summary.prevLogIndex + 1] : [];
   return {
     currentTerm,
     votedFor,
@@ -66,7 +68,7 @@ function readReplica(state: ClusterState, member: Member, message: MessageConten
     snapshotIndex: disk.snapshot.lastIncludedIndex,
     stored: listStored(disk),
     queue: listQueue(state, member),
-    previousTerm: message?.summary.kind === "appendEntries" ? termAt(disk, message.summary.prevLogIndex) : undefined,
+    terms: Object.fromEntries(compared.map((index) => [index, termAt(disk, index)])),
     ownVersion: findOwnVersion(disk, message?.carried?.records[0]?.id),
   };
 }

@@ -62,8 +62,8 @@ export interface InspectedReplica extends Pick<Disk, "currentTerm" | "votedFor">
   readonly stored: RecordList;
   /** The leader's entries that this replica has not confirmed or, without a log, the hints that it keeps. */
   readonly queue: RecordList;
-  /** The term of the entry at the inspected message's `prevLogIndex`. */
-  readonly previousTerm: number | undefined;
+  /** By log index: the terms of the entries at the inspected message's `prevLogIndex` and right after it. */
+  readonly terms: Readonly<Record<number, number | undefined>>;
   /** Leaderless only: the newest own version of the first item in the inspected message. */
   readonly ownVersion: DataRecord | undefined;
 }

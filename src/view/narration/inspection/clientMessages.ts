@@ -9,7 +9,7 @@ import { showRole } from "./raftMessages.ts";
 import { formatMembers, formatPosition, formatRecord, VERSION_COLUMNS } from "./recordText.ts";
 
 const ANSWERS: Readonly<Record<ClientAnswer["kind"], readonly [label: string, meaning: string]>> = {
-  acknowledged: ["✓ acknowledged", "A client treats an acknowledged write as saved."],
+  acknowledged: ["acknowledged", "A client treats an acknowledged write as saved."],
   answered: ["answer", "A client takes the first answer to its request. It cannot tell whether newer data exists."],
   notLeader: ["redirect", "The replica cannot serve this request now. A client that still waits looks for the leader."],
   logFull: ["log is full", "The leader has written nothing, because its log is full."],
@@ -90,7 +90,7 @@ export const CLIENT_MESSAGES: MessageKinds<
   },
   clientReply: {
     name: () => "Reply",
-    label: ({ answer }) => ANSWERS[answer][0],
+    label: ({ answer }) => (answer === "acknowledged" ? "✓ ack" : ANSWERS[answer][0]),
     fields: ({ requestId, answer }, { client, position, leader, carried }) => [
       ["request", partsOfRequest(requestId).count, client?.awaited.includes(requestId) ? "waiting" : "not waiting"],
       ["result", ANSWERS[answer][0]],

@@ -21,8 +21,9 @@ function compareFirstItem({ carried, replica }: MessageContext): readonly Field[
   const first = carried?.records[0];
   if (first === undefined) return [];
   const own = replica?.ownVersion;
+  const held = own?.payload ? formatRecord(own) : own ? "deleted" : "absent";
   return [
-    [carried?.total === 1 ? "item" : "first item", formatRecord(first), own ? formatRecord(own) : "absent"],
+    [carried?.total === 1 ? "item" : "first item", formatRecord(first), held],
     ["version", formatPosition(first.version), formatPosition(own?.version)],
   ];
 }

@@ -23,8 +23,8 @@ export function showRole({ replica }: MessageContext): Field {
   return ["role", undefined, formatRole(replica?.status)];
 }
 
-function findPreviousTerm(index: number, { replica }: MessageContext): number | string | undefined {
-  return replica && (replica.previousTerm ?? (index < replica.snapshotIndex ? "in its snapshot" : "no such entry"));
+function findOwnTerm(index: number, { replica }: MessageContext): number | string | undefined {
+  return replica && (replica.terms[index] ?? (index < replica.snapshotIndex ? "in its snapshot" : "no such entry"));
 }
 
 function describeStepDown({ cluster: { controller } }: MessageContext): string {
@@ -49,7 +49,7 @@ export const RAFT_MESSAGES: MessageKinds<
       ["term", term, replica?.currentTerm],
       ["lastLogTerm", lastLogTerm, replica?.logEnd.term],
       ["lastLogIndex", lastLogIndex, replica?.logEnd.logIndex],
-      ["votedFor", undefined, replica && `${formatMembers(replica.votedFor)} in term ${replica.currentTerm}`],
+      ["votedFor", undefined, replica?.currentTerm === term ? formatMembers(replica.votedFor) : undefined],
       [
         "leader",
         undefined,
@@ -59,11 +59,11 @@ export const RAFT_MESSAGES: MessageKinds<
     rule: ({ preVote, handedOver }, { cluster: { rules, electionTimeout } }) => {
       const often = rules.keepVoteForTerm ? "votes once in each term" : "may vote twice in a term (that rule is off)";
       const whom = rules.logUpToDateCheck
-        ? "and only for a log that is at least as up to date as its own: the last term decides, then the last index"
+        ? "and only for a log at least as up to date as its own (last term first, then index)"
         : "whatever the candidate’s log (that check is off)";
       const hears = `if it leads or has heard a leader in the last ${describeDuration(electionTimeout.min)}`;
       return [
-        `A replica ${often}, ${whom}. It refuses an older term.`,
+        `A replica ${often}, ${whom}. It refuses older terms.`,
         preVote && `A pre-vote only asks, and changes no term. A replica also refuses it ${hears}.`,
         !preVote && !handedOver && rules.checkQuorum && `It ignores the request ${hears}.`,
       ];
@@ -106,16 +106,19 @@ export const RAFT_MESSAGES: MessageKinds<
     fields: ({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }, context) => [
       compareTerms(term, context),
       ["prevLogIndex", prevLogIndex, context.replica && `log ends at ${context.replica.logEnd.logIndex}`],
-      ["prevLogTerm", prevLogTerm, findPreviousTerm(prevLogIndex, context)],
+      ["prevLogTerm", prevLogTerm, findOwnTerm(prevLogIndex, context)],
+      ...entries
+        .slice(0, 1)
+        .map(([sent, index]): Field => [`term of entry ${index}`, sent, findOwnTerm(index, context)]),
       ["leaderCommit", leaderCommit, context.replica?.status?.commitIndex],
-      ["entries", entries.length],
+      ["entries", entries.length === 0 ? "none" : undefined],
     ],
     rule: ({ entries }, context) => [
       context.cluster.rules.logConsistencyCheck
         ? "A follower accepts only if its entry at prevLogIndex has prevLogTerm."
         : "A follower accepts if it has any entry at prevLogIndex (the check of prevLogTerm is off).",
       entries.length > 0
-        ? "It then overwrites its log from the first conflicting entry on."
+        ? "It then adds the entries, and overwrites its log from any entry whose term differs."
         : "It then commits its matching entries up to leaderCommit.",
       describeTermCheck(context),
       electsLeader(context.cluster) && "Hearing its leader restarts a follower’s election timer.",

@@ -23,7 +23,16 @@ const [r1, r3, r4, c3] = [replicaId(1), replicaId(3), replicaId(4), clientId(3)]
 const MODES: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
 
 /** These entries open a panel, send a request, or repair a fault that a healthy replica does not have. */
-const NO_FAULTS: readonly string[] = ["search", "write", "machine", "tune", "slow1", "diskFast", "clockRight"];
+const NO_FAULTS: readonly string[] = [
+  "search",
+  "write",
+  "machine",
+  "inspect",
+  "tune",
+  "slow1",
+  "diskFast",
+  "clockRight",
+];
 
 function listFaults(entries: readonly MenuEntry[]): readonly MenuEntry[] {
   return entries

@@ -141,7 +141,7 @@ describe("the inspector", () => {
   });
 
   it.each([
-    [{}, /^A replica votes once .* up to date .* older term\.$/],
+    [{}, /^A replica votes once .* up to date .* older terms\.$/],
     [{ logUpToDateCheck: false }, /whatever the candidate’s log/],
     [{ keepVoteForTerm: false }, /may vote twice/],
     [{ preVote: true }, /A pre-vote only asks/],
