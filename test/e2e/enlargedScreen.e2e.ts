@@ -34,9 +34,12 @@ function listSmallText(minSize: number): readonly string[] {
   return [...document.querySelectorAll(".app *")].flatMap((element) => {
     const hasText = [...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== "");
     if (!hasText || !element.checkVisibility({ visibilityProperty: true }) || element.closest(".only-read")) return [];
-    const plane = element.closest<HTMLElement>(".stage-plane");
-    const planeScale = plane === null ? 1 : plane.getBoundingClientRect().width / plane.offsetWidth;
-    const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : planeScale;
+    let scale = 1;
+    for (let one: Element | null = element; one !== null; one = one.parentElement) {
+      const style = getComputedStyle(one);
+      scale *= (Number.parseFloat(style.scale) || 1) * new DOMMatrix(style.transform).a;
+    }
+    if (element instanceof SVGGraphicsElement) scale = element.getScreenCTM()?.a ?? 1;
     const size = Math.round(Number.parseFloat(getComputedStyle(element).fontSize) * scale);
     return size > 0 && size < minSize ? [`${element.textContent}: ${size}px`] : [];
   });

@@ -33,7 +33,8 @@ test("the search panel shows a customer's results, and flags them as wrong once 
   await expectAccessible(page, "a preview with a wrong answer");
   await expect(verdict(page)).toHaveText(/\d+ stale results?/);
   await shop.getByRole("tab", { name: /^r1/ }).click();
-  await expect(words.getByRole("heading", { name: "r1’s results are correct." })).toBeVisible();
+  await expect(words.getByText("r1’s results are correct.")).toBeVisible();
+  await expect(words.getByRole("heading")).toContainText("r2");
   // A notice closes first.
   await expect(async () => {
     await page.keyboard.press("Escape");
