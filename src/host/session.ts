@@ -7,7 +7,7 @@
 import type { ReplicaId } from "../base/ids.ts";
 import { lazyModule } from "../base/lazyModules.ts";
 import { SerialQueue } from "../base/serialQueue.ts";
-import { earlier, type Micros, micros, NEVER, seconds } from "../base/units.ts";
+import { earlier, type Micros, NEVER, seconds } from "../base/units.ts";
 import { freeOtherIndexes } from "../model/cluster/indexBuilding.ts";
 import { capturePosition } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
@@ -318,9 +318,6 @@ export class HostedSession implements ControllableSession {
       const take = async () => {
         const outcome = await run.command(command, () => travel.commanded(run), shard);
         if (outcome.taken) travel.follow(run.inputs().inputs, outcome.recorded.at);
-        // The timer fires in the next event, which a paused run would not show.
-        if (outcome.taken && command.kind === "timeOut")
-          await run.advance(earlier(micros(outcome.recorded.at + 1), this.#player.limit));
         return outcome;
       };
       const outcome = this.#player.failure === undefined ? await this.#player.guard(run, take) : undefined;

@@ -69,7 +69,7 @@ export async function findStep<Step extends ShardStep>(
     }
     const steps = orderSteps(readSteps());
     const last = steps.at(-1);
-    // A command takes effect one microsecond after an event, which leaves the picture of that step.
+    // A request is recorded one microsecond after an event, which leaves the picture of that step.
     const previous =
       last !== undefined && last.at + 1 >= shown.at && last.event === getShard(shown, last.shard).event
         ? steps.at(-2)

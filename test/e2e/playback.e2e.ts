@@ -22,7 +22,7 @@ import {
 } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("steps one event at a time, continues, and pauses", { tag: "@long" }, async ({ still: page }) => {
+test("steps one change at a time, continues, and pauses", { tag: "@long" }, async ({ still: page }) => {
   const [hash, now] = [(await readSettledState(page)).hash, await virtualNow(page)];
   await page.keyboard.press(".");
   await expect.poll(() => runHash(page)).not.toBe(hash);

@@ -120,7 +120,7 @@ export function describeSessionContract(
       expect(next?.status.currentTerm).toBeGreaterThan(1);
     });
 
-    it("shows a timeout at once while paused, so that two of them split the vote", async () => {
+    it("fires a timeout in the next step, so that two of them split the vote", async () => {
       const { session } = await anOpenSession();
       const leader = present(findLeader(await session.pull()), "a leader").replicaId;
       const timeOut = (id: ReplicaId) => session.command({ kind: "timeOut", replicaId: id });
@@ -129,6 +129,7 @@ export function describeSessionContract(
       expect(await timeOut(leader)).toMatchObject({ taken: false });
       for (const id of replicaIds(3).filter((other) => other !== leader)) {
         await timeOut(id);
+        await session.seekStep("next", { shard: 0 });
         const { replicas, playing } = await session.pull();
         expect(playing).toBe(false);
         expect(replicas[id - 1]?.status).toMatchObject({ role: "candidate", currentTerm: 2, votedFor: id });

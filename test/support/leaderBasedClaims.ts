@@ -8,6 +8,7 @@ import { FAULT_CLAIMS } from "./faultClaims.ts";
 import { MEMBERSHIP_CLAIMS } from "./membershipClaims.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 import { OUTCOME_CLAIMS } from "./outcomeClaims.ts";
+import { REGION_CLAIMS } from "./regionClaims.ts";
 
 const NAMES = "r\\d(?:(?:, | and )r\\d)*";
 const N = "(\\w+)";
@@ -76,6 +77,7 @@ const regionOf = (t: ClusterOracle, id: number | undefined) =>
 
 /** Claims shared by leader-based and leaderless clusters. */
 export const COMMON_CLAIMS: readonly NarrationClaim[] = [
+  ...REGION_CLAIMS,
   ...FAILING_CLIENT_CLAIMS,
   ...FAULT_CLAIMS,
   [

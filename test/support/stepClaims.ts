@@ -290,10 +290,14 @@ export function createStepOracle(inputs: RunInputs) {
           [`${who} stores ${nameRange(added)} from ${sender}`, removed.length === 0],
           [`${who} replaces its ${nameRange(removed)} with ${sender}'s ${nameRange(added)}`, true],
           [
-            `${who}'s entry ${removed[0]} had another term than the leader's, and the leader's log wins`,
+            `The two logs had different terms at entry ${removed[0]}, and the leader's log wins`,
             removed[0] === added[0],
           ],
           [`${who} undoes ${removed.filter((index) => index <= before.lastApplied).length} applied entr(y|ies)`, true],
+          [
+            `${sender} wants to continue after entry ${prevLogIndex}, which would leave a gap`,
+            after.end < prevLogIndex,
+          ],
           [`${who}'s log does not change`, added.length + removed.length === 0],
           [`${who} applies its log up to entry ${after.lastApplied}`, after.lastApplied > before.lastApplied],
           [

@@ -72,12 +72,12 @@ function narrateVoteReply(context: LogContext, { granted, preVote, term, refusal
   const { who, sender, log } = context;
   const { role, currentTerm } = log.after;
   const isOpen = role === (preVote ? "preCandidate" : "candidate");
-  const isOld = granted && term !== currentTerm + (preVote ? 1 : 0);
+  const isOld = term !== currentTerm + (preVote && granted ? 1 : 0) && (granted || !preVote);
   const outcome = role === "leader" ? `${who} is already the leader.` : "That round of voting is over.";
   return [
     `${who} receives ${sender}'s ${granted ? `${preVote ? "pre-" : ""}vote` : "refusal"}.`,
     describeNewTerm(context) ?? (isOpen && !isOld ? describeTally(context) : outcome),
-    isOpen && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
+    isOpen && !isOld && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
   ];
 }
 

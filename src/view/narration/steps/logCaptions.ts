@@ -44,7 +44,10 @@ function narrateRefusal(context: LogContext, request: Append, reply: AppendReply
     ];
   if (reply.needsSnapshot) return [`${refuses} it has no log to continue.`, "It needs a snapshot."];
   if (prevLogIndex > log.logEnd.logIndex)
-    return [`${refuses} its log ends at ${log.logEnd.logIndex}, before ${prevLogIndex}.`, MATCH_RULE];
+    return [
+      `${refuses} its log ends at ${log.logEnd.logIndex}, before ${prevLogIndex}.`,
+      `${sender} wants to continue after entry ${prevLogIndex}, which would leave a gap.`,
+    ];
   return [`${refuses} it has compacted entry ${prevLogIndex}.`, "Only later entries can be compared."];
 }
 
@@ -62,7 +65,7 @@ function narrateAppend(context: LogContext, received: StepMessage, request: Appe
   if (rollback !== undefined)
     return [
       `${who} replaces its ${nameEntries(rollback.from, rollback.to)} with ${sender}'s ${stored}.`,
-      `${who}'s entry ${rollback.from} had another term than the leader's, and the leader's log wins.`,
+      `The two logs had different terms at entry ${rollback.from}, and the leader's log wins.`,
       rollback.undone > 0 && `${who} undoes ${plural(rollback.undone, "applied entry", "applied entries")}.`,
       ...rest,
     ];

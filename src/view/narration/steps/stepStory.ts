@@ -5,10 +5,10 @@ import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { machineName, shardName } from "../../../model/protocol/shards/shards.ts";
-import type { ClusterStep } from "../../../model/protocol/steps/steps.ts";
+import { type ClusterStep, NEXT_STEP_HORIZON } from "../../../model/protocol/steps/steps.ts";
 import { nameAsListed } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
-import { formatAddress } from "../../store/format.ts";
+import { formatAddress, formatShortDuration } from "../../store/format.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../events/eventText.ts";
@@ -118,7 +118,8 @@ export function selectStepStory(state: ViewState): Story | undefined {
   const { stepped, config, sharded } = state;
   if (stepped === undefined || config === undefined) return undefined;
   const { step } = stepped;
-  if (step === undefined) return createCaption("The cluster is idle.");
+  if (step === undefined || stepped.isAtEnd)
+    return createCaption(`There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.`);
   const narrate = (): Sentences => narrateStep(step, config.cluster, getEventContext(state));
   if (!isShardOverview(state)) {
     if (step.shard !== getShownShard(state)) return undefined;

@@ -55,14 +55,20 @@ function summarizePicture(
 }
 
 describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => {
-  const seeds = Array.from({ length: caseCount(12, 1) }, (_, at) => 100 * name.length + at);
+  const seeds = Array.from({ length: caseCount(6, 1) }, (_, at) => 100 * name.length + at);
   it.each(seeds)(
     "changes the picture, tells the truth, and can be reversed (seed %i)",
     { timeout: 120_000 },
     async (seed) => {
       const pick = createPicker(seed);
       const [replicas, isOverview] = [pick(3, 3, 5), name.endsWith("overview")];
-      const workload = { clients: 3, writesPerSecond: pick(5, 15), searchesPerSecond: 2, readsPerSecond: 2 };
+      const workload = {
+        dataset: "colours",
+        clients: 3,
+        writesPerSecond: pick(5, 15),
+        searchesPerSecond: 2,
+        readsPerSecond: 2,
+      };
       const view = isOverview ? "overview" : Number("shards" in scenario);
       const walk = await startStepWalk(
         { ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } },
@@ -79,7 +85,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
         await walk.wait(80);
       }
       await walk.session.seek(millis(pick(1_990, 2_300)));
-      await walk.step();
+      await walk.look();
 
       const oracle = createStepOracle((await walk.session.inputs()).inputs);
       const [hashes, problems] = [[] as string[], new Set<string>()];

@@ -29,6 +29,7 @@ it("explains a vote that was split on purpose", async () => {
   const walk = await start();
   await walk.wait(30);
   await walk.give(to("crash", 1), to("timeOut", 2), to("timeOut", 3));
+  await walk.stepUntil(/r3 has timed out/);
   expect(await walk.stepUntil(/wins/)).toMatchInlineSnapshot(`
     [
       "r2 refuses r3, because it voted for itself in term 2. A replica votes once in each term. If no candidate gets a majority, the vote is split.",

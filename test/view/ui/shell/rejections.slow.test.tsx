@@ -27,7 +27,7 @@ describe("a session error", () => {
 
   it("is shown when a shortcut fails", async () => {
     const { user, session } = await renderApp();
-    session.step = broke;
+    session.seekStep = broke;
     await user.keyboard(".");
     expect(await screen.findByText(said)).toBeVisible();
   });

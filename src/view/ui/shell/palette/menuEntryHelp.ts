@@ -16,6 +16,7 @@ export const MENU_ENTRY_HELP: Readonly<Record<string, EntryHelp>> = {
   power: ["Simulate a power failure", ["crash"]],
   disk: ["Cause or end a disk fault", ["fsync", "storage"]],
   clock: ["Change its clock", ["skew", "drift"]],
+  dropSent: ["Lose what it sent before it stopped", ["in flight"]],
   timeOut: ["Fire its election timer", ["timeout", "candidate", "split vote"]],
   promote: ["Make it leader, even if it lacks writes", ["split brain", "failover"]],
   transfer: ["Make it leader without waiting for a timeout", ["leadership", "hand over"]],

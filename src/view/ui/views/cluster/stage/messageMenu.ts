@@ -1,9 +1,10 @@
-/** A link's menu entries that inspect a message in flight, or that drop, delay or duplicate the next one. */
+/** Menu entries that inspect or drop the messages in flight, or that drop, delay or duplicate a link's next one. */
 
 import type { Address } from "../../../../../base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../base/units.ts";
 import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
 import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
+import { dispatchTogether } from "../../../../controllers/dispatchTogether.ts";
 import { openInspector } from "../../../../controllers/inspector.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
@@ -95,6 +96,16 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
     });
   }
   return entries;
+}
+
+/** A crash does not recall the messages that have left, whereas textbook figures often assume that they are lost. */
+export function dropSentMessagesEntries(sender: Address, frame: Frame | undefined): MenuGroup {
+  const drops = (frame?.playing === false ? frame.flights : [])
+    .filter(({ from, lostAt }) => from === sender && lostAt === undefined)
+    .map(({ id }): Command => ({ kind: "message", flight: id, action: { kind: "drop" } }));
+  const name = "Drop its messages";
+  const perform = (services: AppServices): Promise<void> => dispatchTogether(services, drops, { name });
+  return drops.length === 0 ? [] : [{ id: "dropSent", name, note: `${drops.length} still in flight`, perform }];
 }
 
 /** Retries the command every frame until a message is in flight. While paused, it only tries once. */

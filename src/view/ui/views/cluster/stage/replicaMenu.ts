@@ -27,6 +27,7 @@ import {
   panelEntries,
   submenuEntries,
 } from "./menuEntry.ts";
+import { dropSentMessagesEntries } from "./messageMenu.ts";
 import { timeOutEntry } from "./timeOutEntry.ts";
 import { writeToReplica } from "./writeToReplica.ts";
 
@@ -81,6 +82,7 @@ export function buildReplicaMenu(
   return [
     [
       killOrRestartEntry(replicaId, replica),
+      ...(replica.alive ? [] : dropSentMessagesEntries(replicaId, frame)),
       ...(isIsolated ? healing : isolating),
       ...slowDownEntries(replica, state),
       ...(selectSupports(state, "timeOut") ? [timeOutEntry(replica, state)] : []),

@@ -1,9 +1,11 @@
 /** "Time out now", for a replica's menu, its inspector and the command palette. */
 
+import { dispatchCommand, getLatestState } from "../../../../controllers/dispatchCommand.ts";
+import { takeStep } from "../../../../controllers/steps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";
-import { commandMenuEntry, type MenuEntry } from "./menuEntry.ts";
+import type { MenuEntry } from "./menuEntry.ts";
 
 function whyTimerCannotFire(replica: ReplicaSummary): string | undefined {
   if (!replica.alive) return "It is down.";
@@ -15,7 +17,13 @@ function whyTimerCannotFire(replica: ReplicaSummary): string | undefined {
 
 export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEntry {
   return {
-    ...commandMenuEntry("timeOut", "Time out now", { kind: "timeOut", replicaId: replica.replicaId }),
+    id: "timeOut",
+    name: "Time out now",
+    perform: async (services) => {
+      const isTaken = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
+      // The timer fires in the next event, which a paused run would not show.
+      if (isTaken && !getLatestState(services).playing) await takeStep(services, "next");
+    },
     unavailable: selectUnsupportedReason(state, "timeOut") ?? whyTimerCannotFire(replica),
   };
 }

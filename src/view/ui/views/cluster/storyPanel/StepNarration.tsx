@@ -2,13 +2,17 @@
 import type { ReactNode } from "react";
 import { selectItemStory } from "../../../../narration/following/itemStory.ts";
 import { selectStepStory } from "../../../../narration/steps/stepStory.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { useEqualView, useView } from "../../../shared/hooks/appContext.ts";
-import { StepControls } from "../../parts/itemSteps/StepControls.tsx";
 import { StoryLayout } from "./StoryPanel.tsx";
 
 /** `children` is the cluster's own narration, for when there is nothing to say. */
 export default function StepNarration({ children }: { readonly children: ReactNode }): ReactNode {
   const story = useEqualView((state) => selectStepStory(state) ?? selectItemStory(state));
-  const hasControls = useView(({ stepped, sheetOpen }) => stepped !== undefined && !sheetOpen);
-  return story === undefined ? children : <StoryLayout story={story} below={hasControls ? <StepControls /> : null} />;
+  const hasHint = useView(
+    (state) => state.stepped !== undefined && !state.sheetOpen && state.picture === "stage" && !isShardOverview(state),
+  );
+  if (story === undefined) return children;
+  const note = hasHint ? { note: "Select a message or a replica to inspect it." } : {};
+  return <StoryLayout story={{ ...story, ...note }} below={null} />;
 }

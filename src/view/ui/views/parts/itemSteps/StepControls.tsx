@@ -4,15 +4,27 @@ import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts"
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { type StepSubject, takeStep } from "../../../../controllers/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
+import { selectSupports } from "../../../../store/featureSupport.ts";
 import { formatShortDuration } from "../../../../store/format.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   const services = useServices();
   const { question, step } = useEqualView(selectItemSuggestion) ?? {};
-  if (step?.action.kind !== "give") return null;
+  const mayElect = useView(
+    (state) =>
+      selectSupports(state, "timeOut") && (state.cuts.length > 0 || state.replicas.some(({ alive }) => !alive)),
+  );
+  if (step?.action.kind !== "give")
+    return mayElect ? (
+      <p className="note">
+        Next step skips votes.{" "}
+        <LinkButton onPress={() => void takeStep(services, "next")}>Step through everything</LinkButton>
+      </p>
+    ) : null;
   const [first, ...more] = step.action.commands;
   const perform = (): void => {
     onDone();
