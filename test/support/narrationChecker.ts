@@ -132,6 +132,7 @@ const EXPECTED_COMMANDS: readonly (readonly [
     /^Force (r\d) to run alone$/,
     (command, [, who = ""]) => command.kind === "forceNewCluster" && command.replicaId === parseFirstReplicaId(who),
   ],
+  [/^Restore (?:east|west)$/, ({ kind }, _, t) => kind === "restart" || (kind === "heal" && t.hasCut)],
   [/^Power on the cluster$/, ({ kind }) => kind === "restart" || kind === "restartController"],
   [/^Cancel (?:change|restart)$/, (command) => command.kind === "cancelOrder"],
   [/^Add it as a learner$/, (command) => command.kind === "setRule" && command.rule === "learnersFirst"],

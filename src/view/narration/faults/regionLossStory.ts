@@ -10,6 +10,12 @@ import { formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from ".
 import type { Story, StoryState } from "../storyTypes.ts";
 
 const MAX_NAME_CHARS = 20;
+const MAX_REASON_CHARS = 110;
+
+function prefixReason({ reason }: Story, sentence: string): string {
+  const longer = `${sentence}. ${reason}`;
+  return longer.length <= MAX_REASON_CHARS ? longer : reason;
+}
 
 function formatRegions(regions: readonly Region[]): string {
   return formatList(regions.map(({ name }) => truncateName(name, MAX_NAME_CHARS)));
@@ -18,13 +24,13 @@ function formatRegions(regions: readonly Region[]): string {
 /** Replaces one of the `equivalents` in the headline with `clause`, or else adds `clause` where there is space. */
 function withClause(story: Story, clause: string, equivalents: readonly string[]): Story {
   // A phrase must be a whole clause, and not the end of a longer list of names.
-  const phrase = new RegExp(`(^|[:.] )(?:${equivalents.join("|")})(?=[.,])`);
+  const phrase = new RegExp(`(^|[:.] )(?:${equivalents.join("|")})(?=[.])`);
   const sentence = phrase.test(story.sentence)
     ? story.sentence.replace(phrase, (_, before: string) => `${before}${clause}`)
     : `${clause}. ${story.sentence}`;
   return pickFittingHeadline(sentence, story.sentence) === sentence
     ? { ...story, sentence }
-    : { ...story, reason: `${clause}. ${story.reason}` };
+    : { ...story, reason: prefixReason(story, clause) };
 }
 
 /** Offers the whole region back where the story offers to restart or replace one of its replicas. */
@@ -55,7 +61,10 @@ function narrateOutage(story: Story, { health, facts }: StoryContext, down: read
     return {
       ...story,
       sentence: `Writes have stopped: ${clause}.`,
-      reason: `${down.length === 1 ? "It holds" : "They hold"} ${spellNumber(lost.length)} of the ${spellNumber(total)} replicas. ${story.reason}`,
+      reason: prefixReason(
+        story,
+        `${down.length === 1 ? "It holds" : "They hold"} ${spellNumber(lost.length)} of the ${spellNumber(total)} replicas`,
+      ),
     };
   const survivors = isOnlyLoss ? [`${formatReplicaNames(alive)} remains?`] : [];
   return withClause(story, clause, [`${formatReplicaNames(lost)} ${isOrAre(lost)} down`, ...survivors]);
@@ -73,7 +82,7 @@ function narrateIsolation(story: Story, facts: StoryState, regions: readonly Reg
   if (region === undefined) return story;
   // Isolating one of two regions isolates both, so the story names both.
   const how =
-    regions.length === 2 ? `cut off from ${formatRegions(regions.filter((one) => one !== region))}` : "isolated";
+    regions.length === 2 ? `isolated from ${formatRegions(regions.filter((one) => one !== region))}` : "isolated";
   return withClause(story, `${formatRegions([region])} is ${how}`, [phraseOf(region)]);
 }
 

@@ -60,7 +60,7 @@ it("names a lost region in a cluster with a controller", async () => {
 
 it("reconnects two regions from either side", async () => {
   const { page, choose } = start({});
-  expect((await choose("Isolate", "Virginia")).sentence).toBe("Ireland is cut off from Virginia. Writes continue.");
+  expect((await choose("Isolate", "Virginia")).sentence).toBe("Ireland is isolated from Virginia. Writes continue.");
   await choose("Restore", "Ireland");
   expect(page.store.getState().cuts).toEqual([]);
 });

@@ -1,5 +1,5 @@
 // Checks every story of a leaderless cluster against the model's own state under random faults.
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
@@ -7,6 +7,7 @@ import { seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
 import { type ConflictRule, DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
+import { regionStories } from "../../../../src/view/narration/lazyStories.ts";
 import { LEADERLESS_CLAIMS } from "../../../support/leaderlessClaims.ts";
 import {
   checkNarrationScenarios,
@@ -49,6 +50,8 @@ function regionalSetting(rng: RngState): Command {
   } as const;
   return { kind: "setLeaderless", settings };
 }
+
+beforeAll(regionStories.load);
 
 const inRegions: NarrationScenario = {
   run: {

@@ -1,6 +1,6 @@
 // Parses every story shown under random faults and checks it against the model's own state, rather than the view state
 // that produced it.
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, majorityOf, nameOf, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
@@ -14,6 +14,7 @@ import {
   type ReplicationMode,
   type Rules,
 } from "../../../../src/model/protocol/config/config.ts";
+import { regionStories } from "../../../../src/view/narration/lazyStories.ts";
 import type { Story, StoryButton } from "../../../../src/view/narration/selectStory.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { ClusterOracle } from "../../../support/clusterOracle.ts";
@@ -77,6 +78,8 @@ function wildSetting(rng: RngState): Command {
   ];
   return present(choices[nextBelow(rng, choices.length)], "a setting");
 }
+
+beforeAll(regionStories.load);
 
 const regions = [
   { name: "east", replicas: [replicaId(1), replicaId(2)] },

@@ -70,7 +70,7 @@ const ACTIONS = [
     id: "isolate",
     name: "Isolate",
     list: listIsolateCommands,
-    note: "Cut off the region with its clients",
+    note: "Disconnect the region with its clients",
     otherwise: "It reaches no other region.",
   },
   {
