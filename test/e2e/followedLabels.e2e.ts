@@ -129,10 +129,10 @@ for (const setup of SETUPS)
       });
     }
 
-test("a labelled message opens its menu where it is drawn", async ({ page }) => {
+test("a labelled message opens the inspector where it is drawn", async ({ page }) => {
   await openWrite(page, RAFT, 3);
   await page.locator(".message-label").click();
-  await expect(page.getByRole("menu")).toContainText("c1 → r1");
+  await expect(page.getByRole("heading", { name: "Write request, from c1 to r1" })).toBeVisible();
 });
 
 for (const count of RAFT.counts)
