@@ -117,7 +117,7 @@ export class ReferenceLosses {
       write.isLost ||= !isStored && !this.#isInFlight(write.version);
       write.isLost ||= eligible === undefined && this.#isMajority((member) => termOn(member) > term);
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;
-      return write.isLost || isOverruled || !winners.some((member) => termOn(member) === term);
+      return write.isLost || !isStored || isOverruled || !winners.some((member) => termOn(member) === term);
     });
     return [...this.#earlierLosses, ...lost];
   }

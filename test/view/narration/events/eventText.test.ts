@@ -105,6 +105,7 @@ describe("describeEvent", () => {
         "You moved r1 back near the others",
         "You silently corrupted a record on r1's disk",
         "You promoted r1 without an election",
+        "You made r1 time out",
         "You isolated r1",
         "You dropped a message",
         "You delayed a message by 30 ms",
