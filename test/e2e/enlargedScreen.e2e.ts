@@ -46,10 +46,12 @@ function listSmallText(minSize: number): readonly string[] {
 }
 
 async function expectLegible(page: Page): Promise<void> {
+  await page.mouse.move(0, 0);
   await resize(page, 1920, 1080);
   await expect.poll(() => page.evaluate(listSmallText, MIN_FONT_SIZE_PX)).toEqual([]);
   await resize(page, 1280, 720);
   await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+  await expect.poll(() => findLayoutProblems(page, ".stage, .foot-axis")).toEqual([]);
   await expect(page.locator(".stage-client:visible")).toHaveCount(3);
 }
 

@@ -19,16 +19,17 @@ import { AxisView, findAxisElements } from "./axisView.ts";
 import { TimeSummary } from "./TimeSummary.tsx";
 import "./timeAxis.css";
 
-/** Calls `changed` whenever the size of the browser window changes. The returned function ends this. */
-function onResize(changed: () => void): () => void {
-  window.addEventListener("resize", changed);
-  return () => window.removeEventListener("resize", changed);
+/** The scale is set on the root element, after a resize and for a presentation. Returns an unsubscribe function. */
+function onScaleChange(changed: () => void): () => void {
+  const observer = new MutationObserver(changed);
+  observer.observe(document.documentElement, { attributeFilter: ["style", "data-projector", "data-presenter"] });
+  return () => observer.disconnect();
 }
 
 /** The factor by which the page enlarges the text at `place`; 1 until that element is on the page. */
 function useUiScale(place: RefObject<HTMLElement | null>): number {
   const read = useCallback(() => (place.current === null ? 1 : readUiScale(place.current)), [place]);
-  return useSyncExternalStore(onResize, read);
+  return useSyncExternalStore(onScaleChange, read);
 }
 
 interface TimeAxisProps {
