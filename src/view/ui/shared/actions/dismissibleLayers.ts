@@ -11,7 +11,6 @@ import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { selectInspected } from "../../../store/inspection/inspectorPanel.ts";
 import { isExploringLesson } from "../../../store/lessons/lessonProgress.ts";
-import { isScreenEnlarged } from "../../../store/lessons/lessonText.ts";
 import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { isShardView } from "../../../store/shards/shardSelection.ts";
 import type { ViewState, ViewStore } from "../../../store/viewStore.ts";
@@ -43,9 +42,9 @@ const MODAL_LAYERS: readonly Layer[] = [
   { isOpen: ({ dialog }) => dialog !== undefined, close: ({ store }) => store.getState().closeDialog() },
 ];
 
-/** In a presented lesson or puzzle, Escape closes no notices, because they disappear by themselves. */
+/** During a presentation, Escape closes no notices, because they disappear by themselves. */
 const NOTICE_LAYER: Layer = {
-  isOpen: (state) => state.notice !== undefined && (!state.presents || isScreenEnlarged(state)),
+  isOpen: ({ notice, presents }) => notice !== undefined && !presents,
   close: ({ store }) => store.getState().dismissNotice(),
   isSubtle: true,
 };

@@ -1,6 +1,7 @@
 /** Handles presenter input from either lecture window. This code runs only in the projector window. */
 import { SerialQueue } from "../../../../base/serialQueue.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { takeStep } from "../../../controllers/steps.ts";
 import {
   type PresenterAction,
   type PresenterButton,
@@ -50,8 +51,8 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
     if (seekQueues.get(session) !== queue || !store.getState().presents) return;
     const before = placeNow();
     const { sheetOpen, panel } = store.getState();
-    const step = id === "turnAfter" ? "step" : "stepBack";
-    await performAction(actionById(sheetOpen && panel === "write" ? step : id), services);
+    if (sheetOpen && panel === "write") return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
+    await performAction(actionById(id), services);
     await waitForFreshFrame(services);
     // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
     if (id === "turnAfter" && placeNow() === before) seekQueues.delete(session);

@@ -59,8 +59,6 @@ it("closes overlays before leaving a presentation", async () => {
 });
 
 it("presents the open view, and ends the presentation with F or Escape", async () => {
-  // The test DOM sets `navigator.locks` to null, which would cause a notice.
-  Object.defineProperty(navigator, "locks", { value: undefined, configurable: true });
   const { user, store } = await renderApp({ shows: "plain" });
   act(() => store.getState().showPicture("logs"));
   for (const key of ["f", "{Escape}"]) {
