@@ -102,7 +102,7 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
   }
 });
 
-const customers = (page: Page) => show(page).getByRole("region", { name: "Customers" });
+const customers = (page: Page) => page.getByRole("region", { name: "Customers" });
 
 /** Runs `lecture` with `count` phones, after opening `query` in the lecturer's browser. */
 async function withPhones(
