@@ -5,7 +5,7 @@ import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { StepTracer } from "../model/observers/steps/stepTracer.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { Frame } from "../model/protocol/frame.ts";
-import type { RunInputs, SeekDestination } from "../model/protocol/session.ts";
+import type { RunInputs, RunMoment, SeekDestination } from "../model/protocol/session.ts";
 import type {
   ClusterScope,
   ClusterStep,
@@ -42,6 +42,10 @@ function isSameMoment(a: ShownMoment | undefined, b: ShownMoment): boolean {
   return a?.inputs === b.inputs && deepEqual(a.moment, b.moment);
 }
 
+function isEarlier(a: RunMoment, b: RunMoment): boolean {
+  return a.at < b.at || (a.events ?? 0) < (b.events ?? 0);
+}
+
 function traceCluster(timeline: Timeline, scope: ClusterScope): StepSource<ClusterStep> {
   return {
     timeline,
@@ -59,7 +63,7 @@ export class RunStepper {
   /** Where the last step led. */
   #last: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
   /** Where the user began to step. Back stops there too, although it may lie between two steps. */
-  #origin: ShownMoment["moment"] | undefined;
+  #origin: RunMoment | undefined;
   /** Where Next step last found nothing. */
   #end: (ShownMoment & { readonly scope: StepScope }) | undefined;
 
@@ -99,7 +103,7 @@ export class RunStepper {
     if (!isSameMoment(this.#last, shown)) this.#origin = search.direction === "next" ? shown.moment : undefined;
     if (search.direction === "next" || shown.moment.events === 0) return plan;
     const origin = this.#origin;
-    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && origin.at < shown.moment.at;
+    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shown.moment);
     return isBetween ? { to: origin } : (plan ?? { to: ZERO });
   }
 

@@ -16,7 +16,7 @@ async function startLecture(page: Page) {
   await seekAndWait(page, 5.05);
   const button = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).first();
   const story = page.getByRole("region", { name: "What happens" });
-  const click = async (...targets: readonly (string | RegExp | Locator)[]) => {
+  const click = async (...targets: (string | RegExp | Locator)[]) => {
     for (const target of targets)
       await (typeof target === "string" || target instanceof RegExp ? button(target) : target).click();
   };

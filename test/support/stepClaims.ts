@@ -87,7 +87,7 @@ const RULES =
 
 /** Moves through the run of `inputs`. Pass it the steps in order. */
 export function createStepOracle(inputs: RunInputs) {
-  const dataset = datasetByName(inputs.config.workload.dataset, inputs.config.workload.embedding);
+  const dataset = datasetByName(inputs.config.workload.dataset);
   const run = createRun(inputs, dataset);
   const recorders = run.clusters.map((_, shard) => new ChronicleRecorder(run, shard));
   const history: ClusterEvent[][] = run.clusters.map(() => []);
@@ -192,8 +192,11 @@ export function createStepOracle(inputs: RunInputs) {
       const isTimeout =
         timer === "election" || event?.trigger.kind === "told" || (waiting !== undefined && waiting.kind !== "message");
       const isFollowing = before.role !== "follower" && after.role === "follower";
+      const failedTerm = after.role === "candidate" ? term - 1 : term;
       const own = history[shard] ?? [];
-      const isSplit = own.filter(({ fact }) => fact.kind === "electionStarted" && fact.term === term - 1).length > 1;
+      const isSplit =
+        own.filter(({ fact }) => fact.kind === "electionStarted" && !fact.preVote && fact.term === failedTerm).length >
+        1;
       const lastLeaderTerm = Math.max(0, ...own.map(({ fact }) => (fact.kind === "becameLeader" ? fact.term : 0)));
       const ends = before.role === "leader" ? "steps down" : "ends its own election";
       claims.push(
@@ -218,8 +221,8 @@ export function createStepOracle(inputs: RunInputs) {
         ["It has the votes of (.+)", (list?: string) => received && isList(list, [...before.votes, received.from])],
         [`It begins the term with ${nameRange(added)}, a no-op`, before.role !== "leader"],
         [`${who} receives ${sender}'s (.+)`, (what?: string) => isReceived(`a ${what}`)],
-        [`The vote was split in term ${term - 1}`, isSplit && lastLeaderTerm === term - 2],
-        [`${term - 1 - lastLeaderTerm} elections have failed, the last by a split vote`, isSplit],
+        [`The vote was split in term ${failedTerm}`, isSplit && lastLeaderTerm === failedTerm - 1],
+        [`${failedTerm - lastLeaderTerm} elections have failed, the last by a split vote`, isSplit],
         [`${who} is already the leader`, before.role === "leader"],
         ["That round of voting is over", after.votes.length <= before.votes.length],
         [`${who} appends ${sender}'s write to its log as ${nameRange(added)}`, content?.kind === "writeRequest"],

@@ -26,13 +26,14 @@ const CLUSTERS = {
   "a leaderless overview": { cluster: { mode: "leaderless" }, shards },
 };
 
-function pickFault(pick: Pick, replicas: number): UserCommand {
+/** A command is always a step, so `factor` must differ each time for the command to change anything. */
+function pickFault(pick: Pick, replicas: number, factor: number): UserCommand {
   const [replicaId, other] = [pick(...replicaIds(replicas)), pick(...replicaIds(replicas))];
   return pick<UserCommand>(
-    { kind: "crash", replicaId, silent: pick(true, false) },
+    { kind: "crash", replicaId, ...pick({}, { silent: false } as const) },
     { kind: "timeOut", replicaId },
     { kind: pick("restart", "pause", "wipe"), replicaId },
-    { kind: "slow", replicaId, factor: 5 },
+    { kind: "slow", replicaId, factor },
     { kind: "cut", from: replicaId, to: other },
     { kind: "partition", groups: [[replicaId, clientId(pick(1, 2, 3))]] },
   );
@@ -56,59 +57,53 @@ function summarizePicture(
 
 describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => {
   const seeds = Array.from({ length: caseCount(6, 1) }, (_, at) => 100 * name.length + at);
-  it.each(seeds)(
-    "changes the picture, tells the truth, and can be reversed (seed %i)",
-    { timeout: 120_000 },
-    async (seed) => {
-      const pick = createPicker(seed);
-      const [replicas, isOverview] = [pick(3, 3, 5), name.endsWith("overview")];
-      const workload = {
-        dataset: "colours",
-        clients: 3,
-        writesPerSecond: pick(5, 15),
-        searchesPerSecond: 2,
-        readsPerSecond: 2,
-      };
-      const view = isOverview ? "overview" : Number("shards" in scenario);
-      const walk = await startStepWalk(
-        { ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } },
-        view,
-      );
-      for (let round = 0; round < 4; round += 1) {
-        for (const pause of [pick(7, 60), pick(150, 450)]) {
-          await walk.give(pickFault(pick, replicas));
-          await walk.wait(pause);
-        }
-        if (walk.frame.cuts.length > 0) await walk.give({ kind: "heal" });
-        for (const replicaId of replicaIds(replicas))
-          await walk.give({ kind: "restart", replicaId }, { kind: "resume", replicaId });
-        await walk.wait(80);
+  it.each(seeds)("changes the picture, tells the truth, and can be reversed (seed %i)", async (seed) => {
+    const pick = createPicker(seed);
+    const [replicas, isOverview] = [pick(3, 3, 5), name.endsWith("overview")];
+    const workload = {
+      dataset: "colours",
+      clients: 3,
+      writesPerSecond: pick(5, 15),
+      searchesPerSecond: 2,
+      readsPerSecond: 2,
+    };
+    const view = isOverview ? "overview" : Number("shards" in scenario);
+    const walk = await startStepWalk({ ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } }, view);
+    for (let round = 0; round < 4; round += 1) {
+      for (const pause of [pick(7, 60), pick(150, 450)]) {
+        await walk.give(pickFault(pick, replicas, 2 * round + (pause < 100 ? 2 : 3)));
+        await walk.wait(pause);
       }
-      await walk.session.seek(millis(pick(1_990, 2_300)));
-      await walk.look();
+      if (walk.frame.cuts.length > 0) await walk.give({ kind: "heal" });
+      for (const replicaId of replicaIds(replicas))
+        await walk.give({ kind: "restart", replicaId }, { kind: "resume", replicaId });
+      await walk.wait(80);
+    }
+    await walk.session.seek(millis(pick(1_990, 2_300)));
+    await walk.look();
 
-      const oracle = createStepOracle((await walk.session.inputs()).inputs);
-      const [hashes, problems] = [[] as string[], new Set<string>()];
-      while (hashes.length < STEPS) {
-        const before = walk.frame;
-        hashes.push(before.runHash);
-        expect(await walk.step()).toBe(true);
-        const { frame, caption } = walk;
-        const step = present(frame.stepped?.step, "a step");
-        const names =
-          frame.sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
-        const found = oracle(step, names, getEventContext(walk.store.getState()))(caption);
-        if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
-        if (present(walk.story, "a caption").sentence.length > 60) found.push("too long");
-        for (const problem of found) problems.add(`${problem} <${caption}>`);
-      }
-      expect([...problems]).toEqual([]);
-      for (const hash of hashes.reverse()) {
-        await walk.step("back");
-        expect(walk.frame.runHash).toBe(hash);
-      }
-    },
-  );
+    const oracle = createStepOracle((await walk.session.inputs()).inputs);
+    const [hashes, problems] = [[] as string[], new Set<string>()];
+    const describePlace = () => `${walk.frame.virtualNow} ${walk.frame.runHash} ${walk.story?.sentence}`;
+    while (hashes.length < STEPS) {
+      const before = walk.frame;
+      hashes.push(describePlace());
+      expect(await walk.step()).toBe(true);
+      const { frame, caption } = walk;
+      const step = present(frame.stepped?.step, "a step");
+      const names =
+        frame.sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
+      const found = oracle(step, names, getEventContext(walk.store.getState()))(caption);
+      if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
+      if (present(walk.story, "a caption").sentence.length > 60) found.push("too long");
+      for (const problem of found) problems.add(`${problem} <${caption}>`);
+    }
+    expect([...problems]).toEqual([]);
+    for (const hash of hashes.reverse()) {
+      await walk.step("back");
+      expect(describePlace()).toBe(hash);
+    }
+  });
 });
 
 it("finds a wrong name, a wrong number and an unknown sentence in a caption", async () => {
