@@ -12,7 +12,7 @@ import { summarizeMessage } from "../../src/model/protocol/network/messageSummar
 import { shapeOf } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import type { ClusterStep } from "../../src/model/protocol/steps/steps.ts";
-import { nameAsListed } from "../../src/view/names/shownNames.ts";
+import { nameAsListed, nameAsMachines } from "../../src/view/names/shownNames.ts";
 import { describeEvent, type NarrationContext } from "../../src/view/narration/events/eventText.ts";
 
 function readReplica(run: Run, { shard, actor }: ClusterStep) {
@@ -333,7 +333,15 @@ export function createStepOracle(inputs: RunInputs) {
       }
     }
     // The event list's sentences have their own tests. Here, they only have to belong to this event.
-    const reported = nameAsListed(names, () => facts.map((fact) => describeEvent(fact, context).toLowerCase()));
+    const reported =
+      context.isSharded && step.isFault
+        ? []
+        : nameAsListed(names, () => facts.map((fact) => describeEvent(fact, context).toLowerCase()));
+    // An overview describes the commands as they were given to the machines.
+    for (const { command } of inputs.commands.filter((one) => context.isSharded && step.isFault && one.at === at)) {
+      const event = { at, sequence: 0, source: "world", fact: { kind: "commandDone", command } } as ClusterEvent;
+      reported.push(nameAsMachines(() => describeEvent(event, { ...context, leaderships: [] })).toLowerCase());
+    }
     const isTrue = (sentence: string) =>
       RULES.test(sentence) ||
       reported.some((text) => text.includes(sentence.toLowerCase())) ||

@@ -14,6 +14,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../events/eventText.ts";
 import { createCaption } from "../following/captionPhrases.ts";
 import { explainSplitVotes } from "../replication/splitVotes.ts";
+import { describeTimelineMark } from "../shards/shardedEventText.ts";
 import { createStoryContext } from "../storyContext.ts";
 import { MAX_HEADLINE_CHARS } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
@@ -79,14 +80,15 @@ function isLoss({ fact }: ClusterEvent): boolean {
   return fact.kind === "writeLost" || fact.kind === "verdictBroken";
 }
 
+function narrateFaults([first = "", ...others]: readonly string[]): Sentences {
+  return first.length <= MAX_HEADLINE_CHARS ? [first, ...others] : ["The cluster changes.", first, ...others];
+}
+
 function narrateStep(step: ClusterStep, config: ClusterConfig, narration: NarrationContext): Sentences {
   const { actor, received, log, facts, held = [] } = step;
   const describe = (events: readonly ClusterEvent[]): string[] =>
     events.flatMap((event) => describeFact(event, narration));
-  if (actor === undefined) {
-    const [first = "", ...others] = describe(facts);
-    return first.length <= MAX_HEADLINE_CHARS ? [first, ...others] : ["The cluster changes.", first, ...others];
-  }
+  if (actor === undefined) return narrateFaults(describe(facts));
   const context: StepContext = {
     step,
     config,
@@ -128,8 +130,13 @@ export function selectStepStory(state: ViewState): Story | undefined {
     const split = isRetry ? explainSplitVotes(createStoryContext(state, config)) : undefined;
     return createCaption(headline, ...(split ? [split.reason] : reasons));
   }
+  // A shard knows only its own part of a fault, whereas the timeline's marks have the whole command.
+  const faults = (state.allShards?.marks ?? [])
+    .filter(({ at, event }) => step.isFault && at === step.at && event.fact.kind === "commandDone")
+    .map((mark) => `${describeTimelineMark(mark, getEventContext(state))}.`);
+  if (faults.length > 0) return createCaption(...narrateFaults(faults));
   const names = sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
   const [headline, ...reasons] = nameAsListed(names, narrate);
   const story = createCaption(headline, ...reasons);
-  return step.isFault ? story : { ...story, reason: `This is shard ${shardName(step.shard)}. ${story.reason}`.trim() };
+  return { ...story, reason: `This is shard ${shardName(step.shard)}. ${story.reason}`.trim() };
 }

@@ -47,7 +47,8 @@ function summarizePicture(
   const messages = (isOverview ? (shardFlights ?? []) : [flights]).map((all) =>
     all.filter(({ lostAt, deliverAt }) => (lostAt ?? deliverAt) >= virtualNow).map(({ id }) => id),
   );
-  if (isOverview) return JSON.stringify([messages, sharded?.machines, sharded?.shards.map(({ copies }) => copies)]);
+  if (isOverview)
+    return JSON.stringify([messages, sharded?.machines, sharded?.cuts, sharded?.shards.map(({ copies }) => copies)]);
   const states = replicas.map(({ alive, status, queueDepth }) => [
     ...[alive, status.role, status.currentTerm, status.commitIndex, status.lastApplied, status.digest],
     ...[status.conditions, status.inboxDepth, queueDepth],
@@ -93,7 +94,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
       const step = present(frame.stepped?.step, "a step");
       const names =
         frame.sharded?.shards[step.shard]?.copies.map(({ machine }) => machine && machineName(machine)) ?? [];
-      const found = oracle(step, names, getEventContext(walk.store.getState()))(caption);
+      const found = oracle(step, names, { ...getEventContext(walk.store.getState()), isSharded: isOverview })(caption);
       if (summarizePicture(before, isOverview) === summarizePicture(frame, isOverview)) found.push("no change");
       if (present(walk.story, "a caption").sentence.length > 60) found.push("too long");
       for (const problem of found) problems.add(`${problem} <${caption}>`);
