@@ -1,6 +1,7 @@
 /** Finds the steps of the open run, and adds to frames what is known about the last step and the followed item. */
 import { deepEqual } from "../base/equality.ts";
 import { type Micros, ZERO } from "../base/units.ts";
+import type { RunPosition } from "../model/cluster/run.ts";
 import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { StepTracer } from "../model/observers/steps/stepTracer.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
@@ -22,6 +23,7 @@ const FOLLOW_BUDGET_MS = 250;
 
 export interface StepRequest {
   readonly shown: ShownMoment;
+  readonly position: RunPosition;
   readonly direction: StepDirection;
   readonly scope: StepScope;
   readonly limit: Micros;
@@ -73,17 +75,23 @@ export class RunStepper {
   }
 
   /** Undefined if the playhead should stay. */
-  async plan({ shown, direction, scope, limit, timeline }: StepRequest): Promise<StepPlan | undefined> {
-    const { inputs, moment } = shown;
+  async plan({ shown, position, direction, scope, limit, timeline }: StepRequest): Promise<StepPlan | undefined> {
+    const { inputs } = shown;
     if (direction === "next" && deepEqual(this.#findEndedScope(shown), scope)) return undefined;
     this.#end = undefined;
-    const search: StepSearch = { dataset: this.#getDataset(inputs), clock: this.#clock, moment, direction, limit };
+    const search: StepSearch = {
+      dataset: this.#getDataset(inputs),
+      clock: this.#clock,
+      shown: position,
+      direction,
+      limit,
+    };
     const plan =
       "item" in scope
         ? await this.#planItemStep(scope.item, inputs, search)
         : await this.#planClusterStep(traceCluster(timeline, scope), shown, search);
     if (plan !== undefined || direction === "back") return plan;
-    if (limit <= findHorizon(inputs, moment)) return "item" in scope ? undefined : { to: limit };
+    if (limit <= findHorizon(inputs, position)) return "item" in scope ? undefined : { to: limit };
     this.#end = { ...shown, scope };
     return undefined;
   }

@@ -189,12 +189,18 @@ export class HostedSession implements ControllableSession {
 
   async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
     this.#endPreview();
+    const seeks = this.#seeks;
     const [stepper] = await Promise.all([this.#loadStepper(), this.pause()]);
-    const shown = await this.#queue.take(async () => this.#captureMoment());
+    const start = await this.#queue.take(async () => ({
+      shown: this.#captureMoment(),
+      position: capturePosition(this.#player.requireRun().run),
+    }));
     const { timeline } = await this.#player.requireRun().travel.loadCheckpointer();
-    const plan = await stepper.plan({ shown, direction, scope, timeline, limit: this.#player.limit });
-    const now = this.#captureMoment();
-    if (now.inputs !== shown.inputs || now.moment.hash !== shown.moment.hash) return "given up";
+    const plan = await stepper.plan({ ...start, direction, scope, timeline, limit: this.#player.limit });
+    const now = await this.#queue.take(async () => this.#captureMoment());
+    const isOvertaken = seeks !== this.#seeks || this.#player.status().playing;
+    if (isOvertaken || now.inputs !== start.shown.inputs || now.moment.hash !== start.shown.moment.hash)
+      return "given up";
     if (plan === undefined) return "nothing";
     return await this.#seek(
       (travel, run) => travel.way(plan.to, run.held),

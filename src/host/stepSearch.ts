@@ -1,11 +1,10 @@
 /** Finds the step before or after the shown moment on a copy of the open run. A tracer decides what a step is. */
-import { after, earlier, type Micros, micros } from "../base/units.ts";
+import { after, earlier, later, type Micros, micros } from "../base/units.ts";
 import { capturePosition, everyFewEvents, getShard, type Run, type RunPosition } from "../model/cluster/run.ts";
 import type { Timeline } from "../model/history/checkpointTimeline.ts";
 import { Replay } from "../model/history/replay.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
-import type { RunMoment } from "../model/protocol/session.ts";
 import { NEXT_STEP_HORIZON, type StepDirection, type StepPosition } from "../model/protocol/steps/steps.ts";
 import type { RealClock } from "./realClock.ts";
 import { advanceInSlices } from "./timeSlices.ts";
@@ -23,14 +22,14 @@ export interface StepSource<Step extends ShardStep> {
 export interface StepSearch {
   readonly dataset: DatasetContent;
   readonly clock: RealClock;
-  readonly moment: RunMoment;
+  readonly shown: RunPosition;
   readonly direction: StepDirection;
   /** A step at this time or later is not found. */
   readonly limit: Micros;
 }
 
 /** Back crosses any gap between the user's commands, so Next step has to cross it too. */
-export function findHorizon({ commands }: Timeline["inputs"], { at }: RunMoment): Micros {
+export function findHorizon({ commands }: Timeline["inputs"], { at }: RunPosition): Micros {
   return after(micros(Math.max(at, commands.findLast(({ script }) => script !== true)?.at ?? 0)), NEXT_STEP_HORIZON);
 }
 
@@ -47,27 +46,26 @@ function isAhead({ isFault, at, shard, event }: ShardStep, position: RunPosition
 
 export async function findStep<Step extends ShardStep>(
   { timeline, watch }: StepSource<Step>,
-  { dataset, clock, moment, direction, limit }: StepSearch,
+  { dataset, clock, shown, direction, limit }: StepSearch,
 ): Promise<Step | undefined> {
   const { inputs } = timeline;
   // The previous step may lie before the last checkpoint, so each further attempt begins twice as far back.
-  for (let latestStart: number = moment.at; ; ) {
-    const replay = timeline.replayTo(moment, undefined, ({ at }) => at < latestStart);
+  for (let latestStart: number = shown.at; ; ) {
+    const replay = timeline.replayTo(after(shown.at, micros(1)), undefined, ({ at }) => at < latestStart);
     const { run } = replay;
     const start = capturePosition(run);
     for (const { state } of run.clusters) monitorOf(state).endWaiting();
     const readSteps = watch(run);
     await advanceInSlices(clock, (shouldStop) => replay.advance(shouldStop));
-    const shown = capturePosition(run);
     if (direction === "next") {
       const listAhead = (): readonly Step[] => readSteps().filter((step) => isAhead(step, shown) && step.at < limit);
       const hasFound = (): boolean => listAhead().some(({ at }) => at < run.at);
       const isDone = everyFewEvents(hasFound);
-      const ahead = new Replay(inputs, dataset, earlier(findHorizon(inputs, moment), limit), run);
+      const ahead = new Replay(inputs, dataset, later(run.at, earlier(findHorizon(inputs, shown), limit)), run);
       await advanceInSlices(clock, (shouldStop) => ahead.advance(() => isDone() || shouldStop()) || hasFound());
       return orderSteps(listAhead())[0];
     }
-    const steps = orderSteps(readSteps());
+    const steps = orderSteps(readSteps().filter((step) => !isAhead(step, shown)));
     const last = steps.at(-1);
     // A request is recorded one microsecond after an event, which leaves the picture of that step.
     const previous =
@@ -75,6 +73,6 @@ export async function findStep<Step extends ShardStep>(
         ? steps.at(-2)
         : last;
     if (previous !== undefined || start.totalEvents === 0) return previous;
-    latestStart = 2 * start.at - moment.at;
+    latestStart = 2 * start.at - shown.at;
   }
 }

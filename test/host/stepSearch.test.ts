@@ -4,7 +4,7 @@ import { NEVER, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { findStep } from "../../src/host/stepSearch.ts";
-import type { Run } from "../../src/model/cluster/run.ts";
+import { capturePosition, type Run } from "../../src/model/cluster/run.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import { StepTracer } from "../../src/model/observers/steps/stepTracer.ts";
 import { compileInputs } from "../support/compileInputs.ts";
@@ -22,10 +22,10 @@ it("finds the previous step when no step follows the last checkpoint", async () 
     const tracer = new StepTracer(run, { shard: 0 });
     return () => tracer.read();
   };
-  const moment = { at: seconds(2), events: replay.run.totalEvents, hash: replay.run.hash() };
+  const shown = { ...capturePosition(replay.run), at: seconds(2) };
   const step = await findStep(
     { timeline, watch },
-    { dataset, clock: systemClock, moment, direction: "back", limit: NEVER },
+    { dataset, clock: systemClock, shown, direction: "back", limit: NEVER },
   );
   expect(step).toMatchObject({ at: seconds(0.5), isFault: true, facts: { length: 3 } });
 });

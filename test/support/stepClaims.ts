@@ -153,6 +153,7 @@ export function createStepOracle(inputs: RunInputs) {
     const claims: [string, unknown][] = [
       [`This is shard ${"AB"[shard]}`, true],
       ["The cluster changes", step.isFault],
+      [`${who} stops waiting for a write`, has("writeUnknown")],
       [`${who} updates its state`, facts.length > 0],
       [`${who} sends (.+) (entries .+)`, (whom?: string, what?: string) => sends(what, whom)],
       [`${who} sends (.+) to (.+)`, sends],
@@ -301,6 +302,7 @@ export function createStepOracle(inputs: RunInputs) {
             `${sender} wants to continue after entry ${prevLogIndex}, which would leave a gap`,
             after.end < prevLogIndex,
           ],
+          ["It confirms entries only once its disk has synced them", after.deferred],
           [`${who}'s log does not change`, added.length + removed.length === 0],
           [`${who} applies its log up to entry ${after.lastApplied}`, after.lastApplied > before.lastApplied],
           [

@@ -10,6 +10,7 @@ import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 
 /** A story falls back to a shorter headline beyond this length. */
 export const MAX_HEADLINE_CHARS = 60;
+export const MAX_REASON_CHARS = 110;
 const MAX_NAME_CHARS = 24;
 
 /** A number as a word up to nine, then in digits: "two", "nine", "12". */

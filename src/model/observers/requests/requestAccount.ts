@@ -9,6 +9,8 @@
 import { assertNever, present } from "../../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../../base/ids.ts";
 import { after, between, type Micros, micros, millis, ZERO } from "../../../base/units.ts";
+import type { ClusterView } from "../../cluster/observer.ts";
+import type { Command } from "../../protocol/commands.ts";
 import type { WorkloadConfig } from "../../protocol/config/config.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import { type FaultKind, isFaultKind } from "../../protocol/faults/faultTable.ts";
@@ -139,12 +141,18 @@ export function createOutageSpan(stream: RequestStream, from: Micros, to: Micros
   return { from, to, isOngoing, isSlow, waits: [[stream.client, between(from, to)]] };
 }
 
+function isDisrupting(kind: Command["kind"], { members, network }: ClusterView): boolean {
+  if (isFaultKind(kind)) return !LATENCY_FAULTS.has(kind);
+  if (kind !== "setMode" && kind !== "setQuorum" && kind !== "setDegrade") return false;
+  // A larger quorum turns an earlier, harmless fault into an outage.
+  const isAbsent = members.some(({ alive, conditions }) => !alive || conditions.paused || conditions.refusesWrites);
+  return isAbsent || [...network.links.values()].some(({ cut }) => cut);
+}
+
 /** A short failover or fault fails no write, so only these events tell its wait from a rise in latency. */
-export function recordDisruption({ writes }: RequestAccount, { at, fact }: ClusterEvent): void {
+export function recordDisruption({ writes }: RequestAccount, { at, fact }: ClusterEvent, cluster: ClusterView): void {
   const isDisruption =
-    fact.kind === "commandDone"
-      ? isFaultKind(fact.command.kind) && !LATENCY_FAULTS.has(fact.command.kind)
-      : DISRUPTING_FACTS.has(fact.kind);
+    fact.kind === "commandDone" ? isDisrupting(fact.command.kind, cluster) : DISRUPTING_FACTS.has(fact.kind);
   if (isDisruption) for (const stream of writes) stream.disruptedAt = at;
 }
 

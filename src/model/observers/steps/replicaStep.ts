@@ -70,6 +70,8 @@ function examineLog(replica: ReplicaState, before: ReplicaNote, record: StepReco
       .map(({ term, index }) => ({ term, logIndex: index })),
     termAtPrevious: content?.kind === "appendEntries" ? termAt(replica.log, content.prevLogIndex) : undefined,
     counted: replica.role === "leader" ? countEntry(replica, before) : undefined,
+    isSyncing: storedIndex(replica) < logEnd(replica.log).logIndex,
+    refusesWrites: replica.conditions.refusesWrites,
     hasResetTimer: replica.electionTimerSetAt === record.at && replica.electionDeadline < NEVER,
   };
 }

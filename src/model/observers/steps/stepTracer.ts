@@ -80,9 +80,15 @@ export class StepTracer {
   read(): readonly ClusterStep[] {
     const open = this.#open;
     this.#open = undefined;
-    if (open !== undefined && (this.#isAwaited || changesPicture(open, this.#scope.shard === undefined)))
-      this.#steps.push(open);
+    if (open !== undefined && this.#isStep(open)) this.#steps.push(open);
     return this.#steps;
+  }
+
+  #isStep(step: ClusterStep): boolean {
+    const { commanded, shard } = this.#scope;
+    if (commanded === undefined) return this.#isAwaited || changesPicture(step, shard === undefined);
+    const hasEffect = step.queued !== undefined || step.facts.length > 0 || step.log?.hasResetTimer === true;
+    return step.actor === commanded && step.received === undefined && step.timer === undefined && hasEffect;
   }
 
   #observe({ state, replicas }: LocalCluster, shard: number): void {

@@ -19,6 +19,8 @@ export interface ClusterScope {
   readonly shard: number | undefined;
   /** A message whose arrival is a step even if it changes nothing, because the user is waiting for it. */
   readonly flight?: number | undefined;
+  /** If set, the only steps are the events in which a command reaches this replica. */
+  readonly commanded?: ReplicaId;
 }
 
 /** With `item`, only the events that concern this item are steps. */
@@ -63,6 +65,8 @@ export interface LogStep {
   /** The entry that a leader has just committed, or else the one that a follower has newly confirmed. */
   readonly counted: CountedEntry | undefined;
   readonly hasResetTimer: boolean;
+  readonly isSyncing: boolean;
+  readonly refusesWrites: boolean;
 }
 
 export interface ClusterStep extends StepPosition {

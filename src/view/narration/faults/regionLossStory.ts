@@ -6,11 +6,10 @@ import { isRegionIsolated, listRestoreCommands, splitByRegion } from "../../stor
 import { formatList, truncateName } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import { createStoryContext, type StoryContext } from "../storyContext.ts";
-import { formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from "../storyPhrases.ts";
+import { formatReplicaNames, isOrAre, MAX_REASON_CHARS, pickFittingHeadline, spellNumber } from "../storyPhrases.ts";
 import type { Story, StoryState } from "../storyTypes.ts";
 
 const MAX_NAME_CHARS = 20;
-const MAX_REASON_CHARS = 110;
 
 function prefixReason({ reason }: Story, sentence: string): string {
   const longer = `${sentence}. ${reason}`;
@@ -72,6 +71,8 @@ function narrateOutage(story: Story, { health, facts }: StoryContext, down: read
 
 function narrateIsolation(story: Story, facts: StoryState, regions: readonly Region[]): Story {
   const isolated = regions.filter((region) => isRegionIsolated(facts, region));
+  if (isolated.length > 2 && isolated.length === regions.length)
+    return { ...story, reason: prefixReason(story, "The regions are isolated from each other") };
   const phraseOf = (region: Region): string => {
     const { inside } = splitByRegion(facts, region);
     return `${formatReplicaNames(inside)} ${isOrAre(inside)} isolated`;

@@ -12,6 +12,7 @@ import { shownName } from "../../names/shownNames.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, countRequiredAcks, findCurrentLeaderlessRules } from "../clusterHealth.ts";
+import { MAX_REASON_CHARS } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import { formatAnswer, nameVersion } from "./versionText.ts";
 
@@ -22,7 +23,6 @@ export interface CaptionContext {
 }
 
 const MAX_NAMED_REPLICAS = 3;
-const MAX_REASON_CHARS = 110;
 
 /** The reason consists of as many of the sentences as fit, the most important first. */
 export function createCaption(sentence: string, ...reasons: readonly (string | false | undefined)[]): Story {

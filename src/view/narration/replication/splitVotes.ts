@@ -2,6 +2,7 @@
 import { micros } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { describeDuration, formatCount } from "../../store/format.ts";
+import { canWinElection } from "../clusterHealth.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
 import type { Story, StorySuggestion } from "../storyTypes.ts";
@@ -23,7 +24,9 @@ export function explainSplitVotes({
     ({ fact }) =>
       fact.kind === "voteRefused" && fact.reason === "alreadyVoted" && !fact.preVote && fact.term === failedTerm,
   );
-  if (failures < 1 || !wasSplit) return undefined;
+  // Without a majority, a single candidate would have failed too.
+  const couldWin = health.alive.some((replica) => canWinElection(health, replica));
+  if (failures < 1 || !wasSplit || !couldWin) return undefined;
   const count =
     failures === 1
       ? `The vote was split in term ${failedTerm}.`

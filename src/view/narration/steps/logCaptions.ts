@@ -70,12 +70,19 @@ function narrateAppend(context: LogContext, received: StepMessage, request: Appe
       ...rest,
     ];
   if (stored !== undefined)
-    return [`${who} stores ${stored} from ${sender}.`, ...rest, isApplying && applied, ...describeOutput(context)];
+    return [
+      `${who} stores ${stored} from ${sender}.`,
+      log.isSyncing && "It confirms entries only once its disk has synced them.",
+      ...rest,
+      isApplying && applied,
+      ...describeOutput(context),
+    ];
   if (isApplying) return [applied, `${sender} has told it that entry ${log.after.lastApplied} is committed.`, ...rest];
   return [
     `${who} receives ${nameMessage(received)} from ${sender}.`,
     ...rest,
-    request.entries.length > 0 && `${who}'s log does not change.`,
+    request.entries.length > 0 &&
+      `${who}'s log does not change${log.refusesWrites ? ", because it rejects writes" : ""}.`,
     log.hasResetTimer && `${who} restarts its election timer.`,
     ...describeOutput(context),
   ];

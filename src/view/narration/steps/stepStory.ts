@@ -56,12 +56,16 @@ function narrateTraffic({ step, who, sender }: StepContext): Sentences {
   );
   const rest = [refusal, ...describeObstacles(step)];
   if (received === undefined) {
+    if (queued !== undefined) return [`${who} is ${queued}, and queues the command.`];
     const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
     const cause =
       timer === "heartbeat"
         ? "Its heartbeat timer has fired."
         : timer === "release" && "It has finished a piece of work or a disk sync.";
-    const [first = stored || `${who} updates its state.`, ...others] = sending;
+    const [
+      first = stored || `${who} ${findFact(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
+      ...others
+    ] = sending;
     return [first, ...others, ...rest, cause, isRetry && "It is still trying to complete an earlier request."];
   }
   const message = `${nameMessage(received)} from ${sender}`;

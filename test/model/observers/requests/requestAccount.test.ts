@@ -102,6 +102,17 @@ it.each([
   expect(new Set(requests.writeOutages.map((outage) => outage.isSlow))).toEqual(new Set([isSlow]));
 });
 
+it("shows an outage when a switch of mode makes writes wait for a dead follower", () => {
+  const actions = [
+    { at: "1s", do: "crash", replica: "r3" },
+    { at: "2s", do: "setMode", mode: "sync" },
+  ];
+  const { writeOutages } = requestsOf(
+    runTo({ cluster: { leader: "r1" }, workload: { writesPerSecond: 30 }, actions }, 3),
+  );
+  expect(writeOutages.map(({ isSlow }) => isSlow)).toEqual([undefined]);
+});
+
 it("shows no outage in a cluster that is merely slow", () => {
   const run = runTo(
     {

@@ -124,3 +124,24 @@ it("steps in a long run, and stays within a lesson's limit", async () => {
   await walk.step();
   expect(walk.frame.virtualNow).toBe(limit);
 });
+
+it("does not blame a split vote when no majority is left", async () => {
+  const walk = await start({ replicas: 5 });
+  await walk.give(to("crash", 1), to("crash", 2), to("crash", 3), to("timeOut", 4), to("timeOut", 5));
+  await walk.stepUntil(/It starts term 3/);
+  expect(walk.caption).toContain("has 1 vote and needs 3");
+});
+
+it("shows a forced timeout even if a heartbeat is due in the same instant", async () => {
+  const walk = await start();
+  await walk.give(to("timeOut", 2));
+  await walk.session.seekStep("next", { shard: 0, commanded: replicaId(2) });
+  await walk.look();
+  expect(walk.story?.sentence).toBe("r2 has timed out, and asks for votes.");
+});
+
+it("gives a step up if the user plays the run meanwhile", async () => {
+  const { session } = await start();
+  const [result] = await Promise.all([session.seekStep("next", { shard: 0 }), session.play()]);
+  expect([result, (await session.pull()).playing]).toEqual(["given up", true]);
+});

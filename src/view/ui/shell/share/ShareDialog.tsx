@@ -66,7 +66,7 @@ function VectorNote({ content }: { readonly content: RunContent }) {
 /** Says how to start a class session, or how to use the one that is running. */
 function ClassSessionNote() {
   if (getLecturerToken() !== undefined) {
-    return <p className="note">Students can answer by phone. Press F to present, then S to show the join code.</p>;
+    return <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>;
   }
   return (
     <p className="note">

@@ -79,7 +79,7 @@ export function TimeAxis({ axis, size }: TimeAxisProps) {
           aria-valuemin={0}
           aria-valuemax={0}
           aria-valuenow={0}
-          aria-description="Left and Right step by one event, or by one second with Shift. Page Up and Page Down jump between key events. Home goes to the start, and End returns to now. Up and Down read the values at other times without moving the playhead, and Enter jumps there. Plus and minus zoom."
+          aria-description="Left and Right step by one change, or by one second with Shift. Page Up and Page Down jump between key events. Home goes to the start, and End returns to now. Up and Down read the values at other times without moving the playhead, and Enter jumps there. Plus and minus zoom."
         />
         <div className="time-playhead" aria-hidden="true">
           <svg className="time-handle" width="17" height="15" viewBox="0 0 17 15" aria-hidden="true">

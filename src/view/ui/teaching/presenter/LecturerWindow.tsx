@@ -226,7 +226,7 @@ function LecturerWindow({ asked }: { readonly asked: string }) {
   if (isLectureId(asked)) return <ConnectedWindow id={asked} />;
   return (
     <main className="lecturer rows medium breaks tall scrolls">
-      <p role="status">This URL does not belong to a lecture. Press L in the projector window.</p>
+      <p role="status">This URL does not belong to a lecture. Open the lecturer’s window from the presentation.</p>
     </main>
   );
 }

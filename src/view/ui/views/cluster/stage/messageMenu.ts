@@ -13,8 +13,9 @@ import { shownName } from "../../../../names/shownNames.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
 import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
+import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
-import { type MenuEntry, type MenuGroup, panelEntries } from "./menuEntry.ts";
+import { createCommandAction, type MenuEntry, type MenuGroup } from "./menuEntry.ts";
 
 export type MessageAction = Extract<Command, { kind: "message" }>["action"];
 
@@ -44,6 +45,15 @@ function actionEntries(
   ];
 }
 
+/** An embedded page has no inspector, so its menu has the inspector's actions. */
+function chooseMessageAction(flight: MessageFrame): Pick<MenuEntry, "choices" | "perform"> {
+  if (!isEmbedded()) return { perform: (services) => openInspector(services, identifyMessage(flight)) };
+  const { id } = flight;
+  return {
+    choices: actionEntries(`flight-${id}`, (action) => createCommandAction([{ kind: "message", flight: id, action }])),
+  };
+}
+
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
 function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
   const left = describeDuration(micros(Math.max(0, deliverAt - now)));
@@ -66,20 +76,18 @@ export function linkMessageEntries(a: Address, b: Address, frame: Frame | undefi
   const entries: MenuEntry[] = [];
   if (frame?.playing === true) {
     const perform = ({ session }: AppServices) => session.pause();
-    entries.push(...panelEntries({ id: "pauseForMessage", name: "Pause to choose a message", perform }));
+    entries.push({ id: "pauseForMessage", name: "Pause to choose a message", perform });
   } else if (frame !== undefined) {
     const flights = flightsBetween(frame, a, b).slice(0, MAX_LISTED_MESSAGES);
-    entries.push(
-      ...panelEntries({
-        id: "messages",
-        name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
-        choices: flights.map((flight) => ({
-          id: `flight-${flight.id}`,
-          name: describeMessage(flight, frame.virtualNow),
-          perform: (services) => openInspector(services, identifyMessage(flight)),
-        })),
-      }),
-    );
+    entries.push({
+      id: "messages",
+      name: `Messages in flight: ${flights.length === 0 ? "none" : flights.length}`,
+      choices: flights.map((flight) => ({
+        id: `flight-${flight.id}`,
+        name: describeMessage(flight, frame.virtualNow),
+        ...chooseMessageAction(flight),
+      })),
+    });
   }
   for (const [from, to] of [
     [a, b],

@@ -21,8 +21,9 @@ export function timeOutEntry(replica: ReplicaSummary, state: ViewState): MenuEnt
     name: "Time out now",
     perform: async (services) => {
       const isTaken = await dispatchCommand(services, { kind: "timeOut", replicaId: replica.replicaId });
-      // The timer fires in the next event, which a paused run would not show.
-      if (isTaken && !getLatestState(services).playing) await takeStep(services, "next");
+      // The timer fires in a later event of this instant, which a paused run would not show.
+      if (isTaken && !getLatestState(services).playing)
+        await takeStep(services, "next", { commanded: replica.replicaId });
     },
     unavailable: selectUnsupportedReason(state, "timeOut") ?? whyTimerCannotFire(replica),
   };
