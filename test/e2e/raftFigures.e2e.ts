@@ -46,6 +46,8 @@ test("a replica refuses to vote for a shorter log", async ({ page }) => {
   await stepUntil(/r2 refuses, because its log ends at \d+ and r3's at \d+\./);
   await click("Step back");
   await expect(story).not.toContainText("r2 refuses");
+  await click("Show everything", "Next step");
+  await expect(story).toContainText("r2 refuses");
 });
 
 test("figure 8: a committed entry of an older term is overwritten", { tag: "@long" }, async ({ page }) => {

@@ -7,7 +7,7 @@ import type { Message, ReadQuery, StoreAnswer } from "../../protocol/network/mes
 import type { Entry } from "../../protocol/replication/log.ts";
 import { versionOf } from "../../replica/log.ts";
 
-export const MAX_LISTED_RECORDS = 5;
+export const MAX_LISTED_RECORDS = 10;
 
 type Details = Omit<MessageContents, "summary">;
 

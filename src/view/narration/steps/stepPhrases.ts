@@ -53,7 +53,7 @@ const ANSWER_PHRASES: Readonly<Record<ClientAnswer["kind"], string>> = {
   logFull: "a refusal",
   tooFewFollowers: "a refusal",
   noMetadataLeader: "a refusal",
-  refused: "a refusal",
+  refused: "a connection error",
   undecided: "a timeout error",
 };
 

@@ -11,16 +11,18 @@ import { getEventContext } from "../../store/clusterKind.ts";
 import { formatAddress, formatShortDuration } from "../../store/format.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { hasElectionQuorum } from "../clusterHealth.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../events/eventText.ts";
 import { createCaption } from "../following/captionPhrases.ts";
 import { explainSplitVotes } from "../replication/splitVotes.ts";
 import { describeTimelineMark } from "../shards/shardedEventText.ts";
-import { createStoryContext } from "../storyContext.ts";
+import { createStoryContext, type StoryContext } from "../storyContext.ts";
 import { MAX_HEADLINE_CHARS } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import { narrateElectionStep } from "./electionCaptions.ts";
 import { narrateLogStep } from "./logCaptions.ts";
 import {
+  describeNewTerm,
   describeObstacles,
   describeSending,
   findFact,
@@ -47,7 +49,8 @@ const REFUSAL_REASONS: Partial<Record<ClientAnswer["kind"], string>> = {
 };
 
 /** Says what arrived and what leaves, which is true of any step. */
-function narrateTraffic({ step, who, sender }: StepContext): Sentences {
+function narrateTraffic(context: StepContext): Sentences {
+  const { step, who, sender } = context;
   const { actor, received, sent, queued, storedItems = 0, timer, isNewRequest } = step;
   const stored = storedItems > 0 && `${who} stores a new version of ${plural(storedItems, "item")}.`;
   const sending = describeSending(who, sent);
@@ -60,17 +63,18 @@ function narrateTraffic({ step, who, sender }: StepContext): Sentences {
     const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
     const cause =
       timer === "heartbeat"
-        ? "Its heartbeat timer has fired."
-        : timer === "release" && "It has finished a piece of work or a disk sync.";
+        ? `${who}'s heartbeat timer has fired.`
+        : timer === "release" && `${who} has finished a piece of work or a disk sync.`;
     const [
       first = stored || `${who} ${findFact(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
       ...others
     ] = sending;
-    return [first, ...others, ...rest, cause, isRetry && "It is still trying to complete an earlier request."];
+    return [first, ...others, ...rest, cause, isRetry && `${who} is still trying to complete an earlier request.`];
   }
   const message = `${nameMessage(received)} from ${sender}`;
   if (queued !== undefined) return [`${who} is ${queued}, and queues ${message}.`];
-  return [`${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`, stored, ...sending, ...rest];
+  const newTerm = step.log && step.facts.length === 0 && describeNewTerm({ ...context, log: step.log });
+  return [`${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`, newTerm, stored, ...sending, ...rest];
 }
 
 /** "r1 steps down: it has seen term 3" becomes two sentences, so that the first can be a headline. */
@@ -104,7 +108,7 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
   const [headline, ...reasons] = specific ?? narrateTraffic(context);
   const isRetold = ({ fact: { kind } }: ClusterEvent): boolean =>
     kind === "becameLeader" ? election !== undefined : specific !== undefined && RETOLD_FACTS.includes(kind);
-  const untold = facts.filter((event) => !isRetold(event) && !isLoss(event));
+  const untold = facts.filter((event) => !isRetold(event) && !isLoss(event) && event.fact.kind !== "connectionRefused");
   const losses = describe(facts.filter(isLoss));
   const delay = held.length > 0 && "What it has to send waits for its processor or disk.";
   const [news, ...details] = describe(
@@ -119,6 +123,19 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
     : [headline, ...losses, news, ...details, ...reasons, delay];
 }
 
+/** No single replica can see that a vote is split, so this reason comes from the whole cluster. */
+function explainSplit(step: ClusterStep, context: StoryContext): string | undefined {
+  const { health } = context;
+  if (step.log?.before.role !== "candidate") return undefined;
+  if (findFact(step, "electionStarted") !== undefined) return explainSplitVotes(context)?.reason;
+  const { currentTerm } = step.log.after;
+  const isTie = health.alive.every(({ role, term }) => role === "candidate" && term === currentTerm);
+  const isSplit = isTie && health.config.rules.keepVoteForTerm && hasElectionQuorum(health, health.alive);
+  return isSplit && step.received?.shape === "voteRefused"
+    ? "The vote is split: every running replica has voted for itself. Nobody leads until a new election."
+    : undefined;
+}
+
 /** Undefined unless a step has led to the shown moment. */
 export function selectStepStory(state: ViewState): Story | undefined {
   const { stepped, config, sharded } = state;
@@ -130,9 +147,8 @@ export function selectStepStory(state: ViewState): Story | undefined {
   if (!isShardOverview(state)) {
     if (step.shard !== getShownShard(state)) return undefined;
     const [headline, ...reasons] = narrate();
-    const isRetry = step.log?.before.role === "candidate" && findFact(step, "electionStarted") !== undefined;
-    const split = isRetry ? explainSplitVotes(createStoryContext(state, config)) : undefined;
-    return createCaption(headline, ...(split ? [split.reason] : reasons));
+    const split = explainSplit(step, createStoryContext(state, config));
+    return createCaption(headline, ...(split === undefined ? reasons : [split]));
   }
   // A shard knows only its own part of a fault, whereas the timeline's marks have the whole command.
   const faults = (state.allShards?.marks ?? [])

@@ -11,11 +11,11 @@ import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
-import { StepControls } from "../../../views/parts/itemSteps/StepControls.tsx";
+import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { Facts } from "./Facts.tsx";
 import { MessageActions, ReplicaActions } from "./InspectorActions.tsx";
 import { MessageList } from "./MessageList.tsx";
-import "../../../views/parts/itemSteps/steppingPanel.css";
+import "../../../views/parts/stepping/steppingPanel.css";
 import "./inspector.css";
 
 /** The inspector reads one shard of the real run, and could give away a lesson's answer. */

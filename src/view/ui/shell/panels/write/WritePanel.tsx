@@ -9,7 +9,7 @@ import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { StepControls } from "../../../views/parts/itemSteps/StepControls.tsx";
+import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
 import { ClientChooser } from "./ClientChooser.tsx";
 import { ItemChooser } from "./ItemChooser.tsx";
 import { ItemForm } from "./ItemForm.tsx";
@@ -18,7 +18,7 @@ import { RequestControls } from "./RequestControls.tsx";
 import { RunSwitches } from "./RunSwitches.tsx";
 import { useChosenItem } from "./useChosenItem.ts";
 import { useItems } from "./useItems.ts";
-import "../../../views/parts/itemSteps/steppingPanel.css";
+import "../../../views/parts/stepping/steppingPanel.css";
 import "./writePanel.css";
 
 const ITEM_KINDS = {
@@ -122,7 +122,7 @@ export default function WritePanel(): ReactNode {
       <h2 className="only-read">Write</h2>
       <DatasetPanel key={isImportedDataset(dataset) ? dataset.digest : dataset} dataset={dataset} />
       <div className="panel-steps panel-body fixed line-above pad-y-2">
-        <StepControls subject="item" />
+        <StepControls hasItem />
       </div>
     </>
   );

@@ -1,11 +1,12 @@
 /** The buttons that step through the run. For a followed item, they stand below a suggestion if its write is stuck. */
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { type StepSubject, takeStep } from "../../../../controllers/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { formatShortDuration } from "../../../../store/format.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
@@ -14,17 +15,7 @@ import { useEqualView, useServices, useView } from "../../../shared/hooks/appCon
 function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   const services = useServices();
   const { question, step } = useEqualView(selectItemSuggestion) ?? {};
-  const mayElect = useView(
-    (state) =>
-      selectSupports(state, "timeOut") && (state.cuts.length > 0 || state.replicas.some(({ alive }) => !alive)),
-  );
-  if (step?.action.kind !== "give")
-    return mayElect ? (
-      <p className="note">
-        Next step skips votes.{" "}
-        <LinkButton onPress={() => void takeStep(services, "next")}>Step through everything</LinkButton>
-      </p>
-    ) : null;
+  if (step?.action.kind !== "give") return null;
   const [first, ...more] = step.action.commands;
   const perform = (): void => {
     onDone();
@@ -40,7 +31,16 @@ function Suggestion({ onDone }: { readonly onDone: () => void }): ReactNode {
   );
 }
 
-export function StepControls({ subject = "cluster" }: { readonly subject?: StepSubject }): ReactNode {
+/** True if a fault may cause an election, and no suggestion needs the space. */
+function offersAllSteps(state: ViewState): boolean {
+  const hasFault = state.cuts.length > 0 || state.replicas.some(({ alive, role }) => !alive || role === "candidate");
+  return hasFault && selectSupports(state, "timeOut") && selectItemSuggestion(state) === undefined;
+}
+
+export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }): ReactNode {
+  const [showsAll, setShowsAll] = useState(false);
+  const hasChoice = useView((state) => hasItem && offersAllSteps(state)) || showsAll;
+  const subject: StepSubject = hasItem && !showsAll ? "item" : "cluster";
   const isOfItem = subject === "item";
   const services = useServices();
   const isPlaying = useView(({ playing }) => playing);
@@ -56,6 +56,14 @@ export function StepControls({ subject = "cluster" }: { readonly subject?: StepS
         {isAtEnd ? `There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
       {isOfItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
+      {hasChoice ? (
+        <p className="note">
+          {showsAll ? "Next step shows everything. " : "Next step skips votes. "}
+          <LinkButton onPress={() => setShowsAll(!showsAll)}>
+            {showsAll ? "Only this product" : "Show everything"}
+          </LinkButton>
+        </p>
+      ) : null}
       <div className="row">
         <Button aria-disabled={!canGoBack} onClick={() => canGoBack && void takeStep(services, "back", subject)}>
           Back
