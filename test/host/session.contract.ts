@@ -130,10 +130,10 @@ export function describeSessionContract(
       for (const id of replicaIds(3).filter((other) => other !== leader)) {
         await timeOut(id);
         await session.seekStep("next", { shard: 0 });
-        const { replicas, playing } = await session.pull();
+        const { replicas, playing, counters } = await session.pull();
         expect(playing).toBe(false);
         expect(replicas[id - 1]?.status).toMatchObject({ role: "candidate", currentTerm: 2, votedFor: id });
-        await expectReplayable(session);
+        await expectReplayable(session, counters.eventsProcessed);
       }
       expect(findLeader(await frameAt(session, millis(5_140)))).toBeUndefined();
       expect(findLeader(await frameAt(session, seconds(7)))?.status.currentTerm).toBeGreaterThan(2);
