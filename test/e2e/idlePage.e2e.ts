@@ -97,7 +97,11 @@ test("a step, a seek, a command and another run each wake the page", { tag: "@lo
 
 test("a sleeping page follows the window, the theme and the pointer", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
-  await page.keyboard.press(".");
+  // A few messages are drawn as labels, so the canvas needs more of them.
+  for (const name of ["r2", "r3", "r2", "r3"]) {
+    await chooseReplicaAction(page, replica(page, name), "Time out now");
+    await expect(page.getByRole("heading", { name: `${name} has timed out` })).toBeVisible();
+  }
   await expectIdle(page);
   const large = await readMessageCanvas(page);
   await page.setViewportSize({ width: 1280, height: 720 });

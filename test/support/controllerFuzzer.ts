@@ -3,7 +3,8 @@ import { ACTION_NAMES, exampleActions, isValid } from "./everyAction.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
 export const CONTROLLER_ACTION_NAMES = [
-  ...ACTION_NAMES,
+  // With a controller, a replica has no election timer.
+  ...ACTION_NAMES.filter((name) => name !== "timeOut"),
   "crashController",
   "restartController",
   "pauseController",
