@@ -13,15 +13,15 @@ import { InlineHost } from "./inlineHost.ts";
 
 const MAX_STEPS = 120;
 
-/** `scenario` has the options of a scenario file. The run starts paused at two seconds. */
-export async function startStepWalk(scenario: object, view: number | "overview" = 0) {
+/** `scenario` has the options of a scenario file. The run starts paused at `at`. */
+export async function startStepWalk(scenario: object, view: number | "overview" = 0, at = seconds(2)) {
   const session = new HostedSession({ host: new InlineHost(), hostShard: () => new InlineHost(), datasetByName });
   onTestFinished(() => session.close());
   const store = createViewStore();
   const apply = createFrameApplier(store);
   const shard = view === "overview" ? undefined : view;
   await session.pause();
-  await session.open(compileInputs({ workload: { clients: 3 }, ...scenario }), seconds(2));
+  await session.open(compileInputs({ workload: { clients: 3 }, ...scenario }), at);
   const walk = {
     session,
     store,

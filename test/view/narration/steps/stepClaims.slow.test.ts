@@ -69,7 +69,12 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
       readsPerSecond: 2,
     };
     const view = isOverview ? "overview" : Number("shards" in scenario);
-    const walk = await startStepWalk({ ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } }, view);
+    // Each step replays the run from its start, so the faults come early.
+    const walk = await startStepWalk(
+      { ...scenario, seed, workload, cluster: { ...scenario.cluster, replicas } },
+      view,
+      millis(400),
+    );
     for (let round = 0; round < 4; round += 1) {
       for (const pause of [pick(7, 60), pick(150, 450)]) {
         await walk.give(pickFault(pick, replicas, 2 * round + (pause < 100 ? 2 : 3)));
@@ -80,7 +85,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
         await walk.give({ kind: "restart", replicaId }, { kind: "resume", replicaId });
       await walk.wait(80);
     }
-    await walk.session.seek(millis(pick(1_990, 2_300)));
+    await walk.session.seek(millis(pick(390, 700)));
     await walk.look();
 
     const oracle = createStepOracle((await walk.session.inputs()).inputs);
