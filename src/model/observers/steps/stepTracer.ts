@@ -39,13 +39,14 @@ function changesData({ log, storedItems = 0 }: ClusterStep): boolean {
   );
 }
 
-function changesPicture(step: ClusterStep, isOverview: boolean): boolean {
+function changesPicture(step: ClusterStep, isOverview: boolean, hasWaited: boolean): boolean {
   const { actor, received, sent, held = [], facts, queued } = step;
   if (facts.some(isTurningPoint)) return true;
   if (actor === undefined) return false;
   const isDrawn = ({ peer }: StepMessage): boolean => !isOverview || (isReplica(actor) && isReplica(peer));
   if (sent.some(isDrawn) || (!isOverview && changesData(step))) return true;
-  if (received === undefined || !isDrawn(received)) return false;
+  // A message that waits for a busy machine has already left its row of the overview.
+  if (received === undefined || !isDrawn(received) || (isOverview && hasWaited)) return false;
   return (
     queued !== undefined ||
     held.length + facts.length > 0 ||
@@ -68,7 +69,8 @@ export class StepTracer {
   readonly #steps: ClusterStep[] = [];
   /** The latest event. Observers are called before its effects, so it is judged only when the next one begins. */
   #open: OpenStep | undefined;
-  #isAwaited = false;
+  /** The message that caused the latest event. */
+  #flight: InFlightMessage | undefined;
 
   constructor({ clusters }: Run, scope: ClusterScope) {
     this.#scope = scope;
@@ -85,8 +87,10 @@ export class StepTracer {
   }
 
   #isStep(step: ClusterStep): boolean {
-    const { commanded, shard } = this.#scope;
-    if (commanded === undefined) return this.#isAwaited || changesPicture(step, shard === undefined);
+    const { commanded, shard, flight } = this.#scope;
+    if (flight !== undefined && flight === this.#flight?.id) return true;
+    if (commanded === undefined)
+      return changesPicture(step, shard === undefined, this.#flight?.arrivedAt !== undefined);
     const hasEffect = step.queued !== undefined || step.facts.length > 0 || step.log?.hasResetTimer === true;
     return step.actor === commanded && step.received === undefined && step.timer === undefined && hasEffect;
   }
@@ -97,7 +101,7 @@ export class StepTracer {
       this.read();
       const position = { shard, at: state.now, event: state.counters.eventsProcessed, isFault: actor === undefined };
       const received = flight && toStepMessage(flight.from, flight.message);
-      this.#isAwaited = flight !== undefined && flight.id === this.#scope.flight;
+      this.#flight = flight;
       this.#open = { ...position, actor, received, ...details, sent: [], facts: [] };
       return this.#open;
     };

@@ -77,7 +77,10 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
     );
     for (let round = 0; round < 4; round += 1) {
       for (const pause of [pick(7, 60), pick(150, 450)]) {
-        await walk.give(pickFault(pick, replicas, 2 * round + (pause < 100 ? 2 : 3)));
+        const fault = pickFault(pick, replicas, 2 * round + (pause < 100 ? 2 : 3));
+        const { cuts } = walk.frame.sharded ?? walk.frame;
+        const isRepeated = fault.kind === "cut" && cuts.some(({ from, to }) => from === fault.from && to === fault.to);
+        if (!isRepeated) await walk.give(fault);
         await walk.wait(pause);
       }
       if (walk.frame.cuts.length > 0) await walk.give({ kind: "heal" });
