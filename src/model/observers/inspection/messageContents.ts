@@ -1,4 +1,4 @@
-/** Reduces messages, log entries and stored versions to what a person can read. */
+/** Reduces messages, log entries and stored versions to what the user can read. */
 import type { DataRecord, MessageContents, RecordList } from "../../protocol/inspection/inspection.ts";
 import type { Item, Operation, Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";

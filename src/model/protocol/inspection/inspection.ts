@@ -68,7 +68,7 @@ export interface InspectedReplica extends Pick<Disk, "currentTerm" | "votedFor">
   readonly ownVersion: DataRecord | undefined;
 }
 
-/** The state is that of `address`, which is the inspected replica or the message's receiver. */
+/** The state belongs to `address`, which is the inspected replica or the message's receiver. */
 export interface Inspection {
   readonly at: Micros;
   readonly cluster: ClusterConfig;
