@@ -4,15 +4,17 @@ import { between, type Micros } from "../../../base/units.ts";
 import type { ClientEffect } from "../../client/stepContext.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientRecord, InFlightMessage } from "../../cluster/world.ts";
+import { visibleItems } from "../../leaderless/versionStore.ts";
 import { kindOfCluster } from "../../protocol/config/config.ts";
 import { effectiveReadPolicy } from "../../protocol/config/effectiveConfig.ts";
-import type { Embedding, Neighbour } from "../../protocol/item.ts";
-import type { Message, ReadQuery } from "../../protocol/network/messages.ts";
-import type { RequestId } from "../../protocol/replication/log.ts";
+import { compareVersions, type Embedding, type Item, type Neighbour } from "../../protocol/item.ts";
+import type { ClientAnswer, Message, ReadQuery } from "../../protocol/network/messages.ts";
+import type { Disk, RequestId } from "../../protocol/replication/log.ts";
 import type { Effect } from "../../protocol/replication/step.ts";
 import type { UserSearch, UserSearchHit } from "../../protocol/requests/receipt.ts";
-import { logEnd } from "../../replica/log.ts";
-import { bestOfTruth, type GroundTruth, isNewerThanTruth } from "../groundTruth.ts";
+import { itemOf } from "../../replica/itemStore.ts";
+import { entryAt, logEnd } from "../../replica/log.ts";
+import { bestOfTruth, type GroundTruth, isNewerThanTruth, nearestOfTruth } from "../groundTruth.ts";
 import { type AnswererState, checkSearch, type JudgedAnswer, type TruthAtRequest, truthNow } from "./staleAnswers.ts";
 
 /** Number of latest searches that are kept. */
@@ -27,6 +29,8 @@ export interface UserSearchState extends Writable<UserSearch> {
   readonly best: readonly Neighbour[];
   /** The newest acknowledged versions, when the search was asked, of items that have changed since, by item id. */
   readonly stood: Map<string, TruthAtRequest | undefined>;
+  /** The contents of the versions in the replies and in `best`, because a reply carries only ids, scores and versions. */
+  readonly items: Item[];
   readonly sentTo: ReplicaId[];
   /** The request id of the attempt that the client is waiting for; undefined between a timeout and its retry. */
   attemptId: RequestId | undefined;
@@ -57,6 +61,7 @@ export function trackUserSearch(
     wanted: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
     askedAt: cluster.now,
     best: bestOfTruth(truth, query, k),
+    items: nearestOfTruth(truth, query, k).map(({ item }) => item),
     stood: new Map(),
     outcome: "pending",
     sentTo: [],
@@ -86,6 +91,30 @@ function matchesQuery({ query, k }: UserSearchState, question: ReadQuery): boole
   return question.query.digestLow === query.digestLow && question.query.digestHigh === query.digestHigh;
 }
 
+function findVersion(items: readonly (Item | undefined)[], { id, version }: Neighbour): Item | undefined {
+  return items.find((item) => item?.id === id && compareVersions(item.version, version) === 0);
+}
+
+function findOnDisk(disk: Disk, found: Neighbour): Item | undefined {
+  const { peerDisk, snapshot } = disk;
+  const entry = entryAt(disk, found.version.logIndex);
+  const written = peerDisk
+    ? visibleItems(peerDisk.versions.get(found.id) ?? [], peerDisk.rule)
+    : [entry && itemOf(entry)];
+  return findVersion(written, found) ?? findVersion(snapshot.items, found);
+}
+
+/** Call this when the reply leaves: by its arrival, a write or a snapshot may have replaced these versions. */
+function keepReturnedItems({ members }: ClusterView, { items }: UserSearchState, answer: ClientAnswer): void {
+  if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
+  const sources = [...members.filter(({ id }) => id === answer.answeredBy), ...members];
+  for (const found of answer.answer.neighbours) {
+    let item: Item | undefined;
+    for (const { disk } of sources) item ??= findOnDisk(disk, found);
+    if (item !== undefined) items.unshift(item);
+  }
+}
+
 function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId, message: Message): void {
   const isOpen = search.coordinator === undefined && search.sentTo.includes(id);
   if (message.kind === "readProbe" && isOpen && matchesQuery(search, message.question)) {
@@ -95,6 +124,8 @@ function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId
     if (own !== undefined) addPart(search, { replicaId: id, logEnd: logEnd(own.disk), applied: undefined });
   } else if (message.kind === "readWait" && search.coordinator === id && search.readId === message.readId) {
     search.waitedFor = message.target;
+  } else if (message.kind === "clientReply" && message.requestId === search.attemptId) {
+    keepReturnedItems(cluster, search, message.answer);
   }
 }
 
@@ -138,6 +169,9 @@ function recordAnswer(
   const named = (found: Neighbour, fault: UserSearchHit["fault"]) => ({
     id: found.id,
     name: nameIn(truth, cluster, found.id),
+    score: found.score,
+    item: findVersion(search.items, found),
+    now: fault === "outdated" ? truth.truth.get(found.id)?.item?.payload : undefined,
     fault,
     ...(isFault(fault) && isLost(truth, search, found.id) ? { isLost: true as const } : {}),
     ...(judged.unsearchable.includes(found) ? { isUnsearchable: true as const } : {}),
@@ -218,7 +252,7 @@ function faultOf(judged: JudgedAnswer, truth: GroundTruth, found: Neighbour): Us
 export function listUserSearches(searches: readonly UserSearchState[]): readonly UserSearch[] {
   return searches
     .toReversed()
-    .map(({ query: _query, best: _best, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
+    .map(({ query: _query, best: _best, items: _items, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
       return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
     });
 }

@@ -2,7 +2,7 @@
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterKind, ReadPolicy } from "../config/config.ts";
-import type { Version, WriteOperation } from "../item.ts";
+import type { Item, ItemPayload, Version, WriteOperation } from "../item.ts";
 import type { RequestId } from "../replication/log.ts";
 
 export interface Receipt {
@@ -43,6 +43,12 @@ export function listAwaitedReplicas(
 export interface UserSearchHit {
   readonly id: string;
   readonly name: string;
+  /** The similarity that the replica reported; for a missing item, the true similarity. */
+  readonly score: number;
+  /** The version that the replica returned, or the true one of a missing item. Undefined if no disk still had it. */
+  readonly item?: Item | undefined;
+  /** The newest acknowledged content of an outdated item, when the answer arrived. */
+  readonly now?: ItemPayload | undefined;
   readonly fault: "missing" | "skipped" | "outdated" | "ghost" | "unconfirmed" | undefined;
   /** True if the answer should have included a write that was already lost. */
   readonly isLost?: true;

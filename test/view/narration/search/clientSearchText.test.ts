@@ -31,8 +31,8 @@ function anAskedSearch(parts: Partial<UserSearch> = {}): UserSearch {
     latency: millis(22),
     recall: 1,
     neighbours: [
-      { id: "a", name: "Fern mug", fault: undefined },
-      { id: "b", name: "Oak bowl", fault: undefined },
+      { id: "a", name: "Fern mug", score: 0.5, fault: undefined },
+      { id: "b", name: "Oak bowl", score: 0.5, fault: undefined },
     ],
     missing: [],
     ...parts,
@@ -78,10 +78,10 @@ describe("describing a client's search", () => {
       recall: 0.5,
       sentTo: [r2, r1],
       neighbours: [
-        { id: "a", name: "Fern mug", fault: "ghost" },
-        { id: "b", name: "Oak bowl", fault: "outdated" },
+        { id: "a", name: "Fern mug", score: 0.5, fault: "ghost" },
+        { id: "b", name: "Oak bowl", score: 0.5, fault: "outdated" },
       ],
-      missing: [{ id: "c", name: "Tin cup", fault: "missing" }],
+      missing: [{ id: "c", name: "Tin cup", score: 0.5, fault: "missing" }],
     });
     expect(describeSearchQuality(search)).toBe(
       "Wrong: 1 missing, 1 stale, 1 deleted; recall 50% at the time of the search.",
