@@ -112,13 +112,13 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "shell/panels/inspector": ["views/cluster/stage", "views/parts/stepping"],
   "shell/panels/settings": [],
   "shell/panels/write": ["drawing/productImages", "files/importVectors", "views/parts/stepping"],
-  "shell/panels/shop": ["drawing/productImages", "files/importVectors", "views/parts/search", "shell/panels/write"],
   "shell/panels/search": [
     "drawing/figures",
     "drawing/productImages",
     "views/parts/search",
     "views/cluster/shards",
-    "shell/panels/shop",
+    "files/importVectors",
+    "shell/panels/write",
   ],
   "shell/panels": [
     "shell/partition",

@@ -22,6 +22,7 @@ import type { Frame } from "../../src/model/protocol/frame.ts";
 import { partsOfRequest } from "../../src/model/protocol/replication/log.ts";
 import { type Story, type StoryButton, selectStory } from "../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../src/view/store/applyFrame.ts";
+import { isSearchOpen } from "../../src/view/store/search/searchPanel.ts";
 import { createViewStore, type ViewState } from "../../src/view/store/viewStore.ts";
 import { caseCount } from "./cases.ts";
 import {
@@ -238,7 +239,7 @@ export function findButtonProblem(
     case "endScript":
       return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
     case "closePanel":
-      return state.watched === undefined ? `“${label}”, and no search is open` : undefined;
+      return !isSearchOpen(state) ? `“${label}”, and no search is open` : undefined;
     case "showShard":
       return `“${label}”, and there are no shards`;
     case "seek":

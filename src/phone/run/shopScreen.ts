@@ -19,7 +19,7 @@ import type { SearchComparison } from "../../model/protocol/search/searchCompari
 import { formatProductValue, getProductNote } from "../../view/narration/search/productNotes.ts";
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
 import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/search/clientResults.ts";
-import type { StorefrontProduct } from "../../view/store/search/storefrontResults.ts";
+import type { MarkedResult } from "../../view/store/search/markedResults.ts";
 import { findProductImage } from "../../view/ui/drawing/productImages/findProductImage.ts";
 import { buildOrderCard, type OrderCard } from "./orderCard.ts";
 
@@ -74,7 +74,7 @@ function buildRunFrame({ state, at }: Run): Frame {
   });
 }
 
-function buildRow(seen: StorefrontProduct, { isTold, takesOrders }: ShopVisit): ShopRow {
+function buildRow(seen: MarkedResult, { isTold, takesOrders }: ShopVisit): ShopRow {
   const { item, isShown } = seen;
   const note = isTold ? getProductNote(seen) : undefined;
   const place = takesOrders && isShown ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
@@ -88,7 +88,11 @@ function buildRow(seen: StorefrontProduct, { isTold, takesOrders }: ShopVisit): 
   };
 }
 
-function buildFooter({ server, answer }: ClientResults, { answers }: SearchComparison, isTold: boolean): string {
+function buildFooter(
+  { replicaId: server, answer }: ClientResults,
+  { answers }: SearchComparison,
+  isTold: boolean,
+): string {
   if (server === undefined) return "Your client cannot reach a replica that can answer.";
   const name = nameOf(server);
   if (answer === undefined) return `Your client is waiting for ${name}.`;
@@ -115,7 +119,7 @@ export async function buildShopScreen(run: Run, number: number, visit: ShopVisit
     search: visit.search,
     rows,
     nothing: rows.length > 0 ? "" : sight.answer === undefined ? "No response." : "Nothing found.",
-    server: sight.server === undefined ? "" : nameOf(sight.server),
+    server: sight.replicaId === undefined ? "" : nameOf(sight.replicaId),
     foot: buildFooter(sight, comparison, visit.isTold),
   };
 }

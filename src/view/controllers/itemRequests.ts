@@ -4,16 +4,16 @@ import type { Command, CommandProblem } from "../../model/protocol/commands.ts";
 import { withShownNames } from "../names/shownNames.ts";
 import { afterPreview } from "./closePreview.ts";
 import { notifyOnError } from "./notifyOnError.ts";
+import { setDefaultQuery } from "./search.ts";
 import type { AppServices } from "./services.ts";
 import { takeStep } from "./steps.ts";
-import { setDefaultQuery } from "./storefront.ts";
 import { tryCommand } from "./tryCommand.ts";
 
 /** The best result of the search panel's query, so that a search shows the effect of a write. */
 async function findProminentItem(services: AppServices): Promise<string | undefined> {
   const { store, session } = services;
   await setDefaultQuery(services);
-  const { vector } = store.getState().question;
+  const { vector } = store.getState().query;
   const [first] = vector === undefined ? await session.ask("items") : (await session.ask("search", vector, 1)).truth;
   return first?.id;
 }

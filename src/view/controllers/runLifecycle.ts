@@ -53,7 +53,6 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, begi
     hidesLesson: false,
     lookBack: undefined,
     notice: undefined,
-    storeSearch: undefined,
   });
   const starts = begins && run.lesson !== undefined;
   await session.setPlaybackRate(starts ? run.lesson.speed : rate);

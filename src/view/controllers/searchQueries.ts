@@ -8,7 +8,6 @@ import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../
 import type { Item } from "../../model/protocol/item.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import type { AppServices } from "./services.ts";
 
 const similarities: Record<BuiltInDataset, string> = {
   products: "lexical similarity",
@@ -28,21 +27,15 @@ export function getExampleQueries(dataset: DatasetName): readonly string[] {
 
 type EmbeddingSettings = Pick<WorkloadConfig, "dataset" | "embedding">;
 
-/** Embeds `text` and passes the query to `ask`, loading the word vectors first if necessary. */
+/** Embeds `text` and passes the query to `onQuery`, at once unless the word vectors must load first. */
 export async function embedTextQuery(
-  shop: EmbeddingSettings,
+  settings: EmbeddingSettings,
   text: string,
-  ask: (question: SearchQuery) => void,
+  onQuery: (query: SearchQuery) => void,
 ): Promise<void> {
   // If loading fails, the query reports the error in its `problem` field.
-  if (shop.embedding !== undefined && text.trim() !== "") await loadWordTable().catch(() => undefined);
-  ask(createTextQuery(shop, text));
-}
-
-/** Makes `text` the current search query. */
-export async function setTextQuery({ store }: AppServices, text: string): Promise<void> {
-  const { config, ask } = store.getState();
-  if (config !== undefined) await embedTextQuery(config.workload, text, ask);
+  if (settings.embedding !== undefined && text.trim() !== "") await loadWordTable().catch(() => undefined);
+  onQuery(createTextQuery(settings, text));
 }
 
 /** The dataset of the open run; the products while no run is open. */
@@ -54,10 +47,10 @@ export function selectDataset({ config }: Pick<ViewState, "config">): DatasetNam
 export function createTextQuery({ dataset, embedding }: EmbeddingSettings, text: string): SearchQuery {
   if (text.trim() === "") return { ...EMPTY_QUERY, text };
   const embedded = embedQuery(dataset, text, embedding);
-  const question = { text, label: text.trim(), itemId: undefined };
+  const query = { text, label: text.trim(), itemId: undefined };
   return embedded.ok
-    ? { ...question, vector: embedded.vector, problem: undefined }
-    : { ...question, vector: undefined, problem: embedded.message };
+    ? { ...query, vector: embedded.vector, problem: undefined }
+    : { ...query, vector: undefined, problem: embedded.message };
 }
 
 /** Creates a query for items near the embedding `values`. */

@@ -8,10 +8,10 @@ import { notifyOnError } from "./notifyOnError.ts";
 import { replayFaultWithQuorum } from "./quorumReplay.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
+import { previewReplica, setQueryToWrite } from "./search.ts";
 import { seekTo, skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
-import { askForWrite, openStorefrontForReplica } from "./storefront.ts";
 
 async function perform(services: AppServices, action: StoryAction): Promise<void> {
   const { session, store } = services;
@@ -28,9 +28,9 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "again":
       return await replayFaultWithQuorum(services, action.at, action.copies);
     case "search":
-      askForWrite(services, action.sequence);
+      setQueryToWrite(services, action.sequence);
       // The focus stays out of the search field: the space bar would type there, and a phone would show its keyboard.
-      return openStorefrontForReplica(services, action.replicaId);
+      return previewReplica(services, action.replicaId);
     case "closePanel":
       return store.getState().closePanel();
     case "why":

@@ -70,10 +70,10 @@ async function sendAndRecord(
   const { lanes, currentBranch, noteCommandGiven } = store.getState();
   const given = { before, at, end, name: name ?? formatRoutedCommandName(shown, placed, at, lanes), rate };
   noteCommandGiven(given);
-  // A sharded search after this time belongs to the abandoned future.
-  store.setState(({ storeSearch }) => ({
+  // A search after this time belongs to the abandoned future.
+  store.setState(({ search }) => ({
     lookBack: undefined,
-    storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
+    search: search.sent !== undefined && search.sent.at > at ? { ...search, sent: undefined } : search,
   }));
   notifyAfterCommand(services, given, currentBranch.name, says);
   return outcome;

@@ -57,8 +57,8 @@ export function hasOrHave({ length }: readonly unknown[]): string {
 type ClientRefs = readonly Pick<ClientSummary, "clientId">[];
 
 /** A client's display name, such as "client c1". */
-export function formatClientName(shop: ClientId): string {
-  return `client ${shownName(shop)}`;
+export function formatClientName(client: ClientId): string {
+  return `client ${shownName(client)}`;
 }
 
 /** Lists replicas and clients by the names that they have on the stage. */

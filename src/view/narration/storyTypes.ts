@@ -125,7 +125,7 @@ export type StoryState = Pick<
   | "playbackRate"
   | "gameDay"
   | "verdicts"
-  | "question"
+  | "query"
   | "comparison"
   | "lanes"
 > &

@@ -30,6 +30,7 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
+import { INITIAL_SEARCH } from "./search/searchState.ts";
 import { getShownShard, isShardOverview, isShardView, type ShardSelection } from "./shards/shardSelection.ts";
 import { aggregateShards } from "./shards/shardTotals.ts";
 import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeline/timeSeries.ts";
@@ -260,20 +261,25 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
   return {
     selection: undefined,
-    storeSearch: undefined,
     heldAnswer: undefined,
     supposed: undefined,
     hovered: undefined,
     hoveredMessage: undefined,
     comparison: undefined,
     pointedItem: undefined,
-    shopItem: undefined,
-    watched: before.watched?.sent === undefined ? before.watched : { ...before.watched, sent: undefined },
     // The replica that the search panel showed has no counterpart in a sharded cluster.
-    ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
+    search:
+      frame.sharded && !before.sharded
+        ? INITIAL_SEARCH
+        : {
+            ...before.search,
+            page: before.search.page === "item" ? "results" : before.search.page,
+            sent: undefined,
+            item: undefined,
+          },
     ...closeUnavailableViews(before, frame, shard),
     shard,
-    ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, chosenItem: undefined } : {}),
+    ...(hasOtherItems && before.runId !== 0 ? { query: EMPTY_QUERY, chosenItem: undefined } : {}),
   };
 }
 

@@ -5,7 +5,6 @@ import type { Micros } from "../../base/units.ts";
 import type { ImportedDataset, RequiredDataset } from "../../model/protocol/dataset.ts";
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { InspectionTarget } from "../../model/protocol/inspection/inspection.ts";
-import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -17,6 +16,8 @@ import type { LessonDraft } from "./lessons/lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessons/lessonProgress.ts";
 import type { WhatIfState } from "./lessons/whatIfState.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
+import type { SearchState } from "./search/searchState.ts";
+import { INITIAL_SEARCH } from "./search/searchState.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./timeline/branch.ts";
 import type { MainViewName } from "./views.ts";
 
@@ -34,33 +35,8 @@ export type HypotheticalChange =
   | { readonly what: "joins" }
   | { readonly what: "dark"; readonly zone: string };
 
-/** "shop" is the search panel's product page. */
-export type PanelName = "search" | "shop" | "write" | "events" | "settings";
-
-/** Whose search the search panel shows. */
-export interface StorefrontState {
-  /** The searching client. Defaults to the first one. */
-  readonly shop?: ClientId | undefined;
-  /** The replica whose own data is shown instead of the answer that the client would get. */
-  readonly server?: ReplicaId | undefined;
-  /** The client's request that replaces the preview. `isEarlier` if it was chosen from the list of past requests. */
-  readonly sent?: { readonly at: Micros; readonly isEarlier?: true } | undefined;
-  /** Set if a lesson opened the search. It first hides the marks, to show the answer as the customer sees it. */
-  readonly lesson?: { readonly hidesMarks: boolean };
-  /**
-   * The product that a lesson asks about, as this client wrote it. The panel shows a gap if the results omit it.
-   */
-  readonly sought?: { readonly id: string; readonly payload: ItemPayload; readonly note: string } | undefined;
-}
-
-/** A search across all shards that a client sent at time `at`. */
-export interface ShardedSearchState {
-  readonly client: ClientId;
-  readonly at: Micros;
-  readonly label: string;
-  /** Undefined until every shard has answered or timed out. */
-  readonly answer?: MergedAnswer;
-}
+export const PANEL_NAMES = ["search", "write", "events", "settings"] as const;
+export type PanelName = (typeof PANEL_NAMES)[number];
 
 /** The user's theme preference. "system" follows the operating system. */
 export type ThemeChoice = "light" | "dark" | "system";
@@ -168,7 +144,7 @@ export interface SearchQuery {
   /** The reason why the text has no embedding, shown beside the field. */
   readonly problem: string | undefined;
   /** True for the example query that fills an empty search panel. */
-  readonly isUsual?: boolean;
+  readonly isExample?: boolean;
 }
 
 /** A notification shown over the stage, with an optional button. */
@@ -224,8 +200,6 @@ export interface UiState extends OpenViews {
   readonly runBeforeDrill: SavedRun | undefined;
   /** The shard shown on the stage. Undefined in the overview of all shards. */
   readonly shard: number | undefined;
-  /** The user's most recent search across all shards. */
-  readonly storeSearch: ShardedSearchState | undefined;
   /** A search result that the shard map holds for a few seconds, so that there is time to read it. */
   readonly heldAnswer: MergedAnswer | undefined;
   readonly supposed: HypotheticalChange | undefined;
@@ -248,27 +222,24 @@ export interface UiState extends OpenViews {
   readonly theme: ThemeChoice;
   readonly appliedTheme: AppliedTheme;
   readonly dialog: OpenDialog | undefined;
-  readonly question: SearchQuery;
+  readonly search: SearchState;
+  /** The query of the search panel and the embedding map. */
+  readonly query: SearchQuery;
   readonly comparison: SearchComparison | undefined;
-  /** The query that `comparison` answers. It differs from `question` until the results of a new query arrive. */
-  readonly answeredQuestion: SearchQuery;
+  /** The query that `comparison` answers. It differs from `query` until the results of a new query arrive. */
+  readonly answeredQuery: SearchQuery;
   /** The number of results that the user wants. Defaults to the workload's k. */
   readonly searchK: number | undefined;
-  /** True while the search panel shows its ranks and options instead of the results. */
-  readonly showsRanks: boolean;
   /** True when the table of answers shows only rows in which some replica is wrong. */
   readonly onlyDifferences: boolean;
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;
-  /** The product that the product page shows, in the state in which it was chosen. Undefined: the first product. */
-  readonly shopItem: Item | undefined;
   /** The item of the Write panel and the History view. */
   readonly chosenItem: string | undefined;
   /** True while the stage shows the copies and messages of the chosen item. */
   readonly isFollowing: boolean;
   /** The client of the Write panel. It may be a client of an earlier run. */
   readonly chosenClient: ClientId | undefined;
-  readonly watched: StorefrontState | undefined;
   /** Counter that increases when the search field should get the focus. The field resets it. */
   readonly searchFocus: number;
   /** True until the settings panel has displayed the selected link and has moved the focus there. */
@@ -333,7 +304,6 @@ export const INITIAL_UI_STATE: UiState = {
   drillLink: undefined,
   runBeforeDrill: undefined,
   shard: undefined,
-  storeSearch: undefined,
   heldAnswer: undefined,
   supposed: undefined,
   overlays: [],
@@ -347,18 +317,16 @@ export const INITIAL_UI_STATE: UiState = {
   theme: "system",
   appliedTheme: "light",
   dialog: undefined,
-  question: EMPTY_QUERY,
+  search: INITIAL_SEARCH,
+  query: EMPTY_QUERY,
   comparison: undefined,
-  answeredQuestion: EMPTY_QUERY,
+  answeredQuery: EMPTY_QUERY,
   searchK: undefined,
-  showsRanks: false,
   onlyDifferences: false,
   pointedItem: undefined,
-  shopItem: undefined,
   chosenItem: undefined,
   isFollowing: false,
   chosenClient: undefined,
-  watched: undefined,
   searchFocus: 0,
   wantsLink: false,
   settingToFocus: undefined,

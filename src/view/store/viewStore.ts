@@ -27,7 +27,6 @@ import {
   type OpenDialog,
   type PanelName,
   type SavedRun,
-  type SearchQuery,
   type Selection,
   type UiState,
 } from "./uiState.ts";
@@ -58,10 +57,8 @@ interface ViewActions {
   readonly askWhy: (why: WhyQuestion | undefined, shard?: number) => void;
   readonly openDialog: (dialog: OpenDialog) => void;
   readonly closeDialog: () => void;
-  readonly ask: (question: SearchQuery) => void;
   /** Opens the Write panel, and a shard if none is open. */
   readonly openWritePanel: () => void;
-  readonly focusSearch: () => void;
   /** Opens the settings of the link for the direction from `from` to `to`. */
   readonly tuneLink: (from: Address, to: Address) => void;
   readonly notify: (text: string, offers?: Notice["offers"]) => void;
@@ -174,12 +171,6 @@ function createActions(set: SetState): ViewActions {
           },
         ),
       ),
-    ask: (question) =>
-      set(({ comparison, watched }) => ({
-        question,
-        comparison: question.vector === undefined ? undefined : comparison,
-        watched: watched?.sent === undefined ? watched : { ...watched, sent: undefined },
-      })),
     openWritePanel: () =>
       set((state) => ({
         ...withShard(state, state.shard ?? state.followed?.shard ?? getShownShard(state)),
@@ -187,7 +178,6 @@ function createActions(set: SetState): ViewActions {
         panel: "write",
         sheetOpen: true,
       })),
-    focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),
     tuneLink: (from, to) =>
       set({ selection: { kind: "link", from, to }, panel: "settings", sheetOpen: true, wantsLink: true }),
     noteCommandGiven: (given) => set(withUndoNoticeCleared((state) => recordChange(state, given))),

@@ -36,9 +36,9 @@ async function press(page: HeadlessPage, { step }: Story): Promise<void> {
   // In the app, the conflict rule view records that it was seen.
   if (step.action.kind === "compareRules") store.setState({ seenConflict: store.getState().conflict?.at });
   if (step.action.kind !== "search") return;
-  const { question } = store.getState();
-  if (question.vector === undefined) throw new Error("nothing was asked");
-  store.setState({ comparison: await session.ask("search", question.vector, 5) });
+  const { query } = store.getState();
+  if (query.vector === undefined) throw new Error("nothing was asked");
+  store.setState({ comparison: await session.ask("search", query.vector, 5) });
 }
 
 /** Who is elected depends on when a button is pressed. */

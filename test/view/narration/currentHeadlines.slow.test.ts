@@ -1,4 +1,5 @@
 // Headlines follow the state of the page's run through waits, seeks and changes of mode.
+
 import { describe, expect, it, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { type Address, clientId, clientIds, replicaIds } from "../../../src/base/ids.ts";
@@ -11,6 +12,7 @@ import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts
 import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
 import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
 import { startRushHour } from "../../../src/view/controllers/rushHour.ts";
+import { setQuery } from "../../../src/view/controllers/search.ts";
 import { createVectorQuery } from "../../../src/view/controllers/searchQueries.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { currentLeader } from "../../../src/view/store/clusterSelectors.ts";
@@ -56,7 +58,7 @@ async function searchForNewest({ store, session }: HeadlessPage): Promise<void> 
     payload,
     embedding: { values },
   } = present(puts.at(-1), "a write");
-  store.getState().ask(createVectorQuery({ id, payload, values }));
+  setQuery({ store }, createVectorQuery({ id, payload, values }));
   store.setState({ comparison: await session.ask("search", values, 5) });
 }
 

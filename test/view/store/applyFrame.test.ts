@@ -1,8 +1,10 @@
 // Applying frames to the store loses no data, preserves object identity, and resets for a new run.
+
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId, term } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
+import { setQuery } from "../../../src/view/controllers/search.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../src/view/store/frameCollector.ts";
 import { MAX_RECENT_EVENTS } from "../../../src/view/store/runState.ts";
@@ -112,23 +114,24 @@ describe("applying frames", () => {
     const { store, fold } = aFold();
     const shards = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
     fold(healthyTrio);
-    store.setState({ watched: { shop: clientId(1) } });
-    expect(fold({ ...healthyTrio, runId: 2 }).watched).toBeDefined();
-    expect(fold({ ...shards, runId: 3 }).watched).toBeUndefined();
-    store.setState({ watched: { shop: clientId(1) } });
-    expect(fold({ ...shards, runId: 4 }).watched).toBeDefined();
+    store.setState({ search: { page: "results" as const, clientId: clientId(1) } });
+    expect(fold({ ...healthyTrio, runId: 2 }).search.clientId).toBeDefined();
+    expect(fold({ ...shards, runId: 3 }).search.clientId).toBeUndefined();
+    store.setState({ search: { page: "results" as const, clientId: clientId(1) } });
+    expect(fold({ ...shards, runId: 4 }).search.clientId).toBeDefined();
   });
 
   it("keeps the search query across runs unless the data set changes", () => {
     const { store, fold } = aFold();
     fold(healthyTrio);
-    store
-      .getState()
-      .ask({ text: "shoe", label: "shoe", itemId: undefined, vector: new Float32Array(2), problem: undefined });
-    expect(fold({ ...healthyTrio, runId: 2 }).question.text).toBe("shoe");
+    setQuery(
+      { store },
+      { text: "shoe", label: "shoe", itemId: undefined, vector: new Float32Array(2), problem: undefined },
+    );
+    expect(fold({ ...healthyTrio, runId: 2 }).query.text).toBe("shoe");
     const { config } = healthyTrio;
     const colours = { ...config, workload: { ...config.workload, dataset: "colours" as const } };
-    expect(fold({ ...healthyTrio, runId: 3, config: colours }).question.text).toBe("");
+    expect(fold({ ...healthyTrio, runId: 3, config: colours }).query.text).toBe("");
   });
 
   it("keeps the events and leaders after the playhead when rewinding", () => {

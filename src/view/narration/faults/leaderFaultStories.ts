@@ -80,7 +80,7 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
   if (unheard === undefined && canMissWrite && !isForgotten && context.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
   }
-  const isAsked = unheard === undefined || context.facts.question.itemId === unheard.id;
+  const isAsked = unheard === undefined || context.facts.query.itemId === unheard.id;
   return isAsked
     ? { question: "What happens when the partition heals?", step: createHealButton() }
     : { question, step: createSearchButton(`Search on ${who}`, replicaId, unheard.sequence) };

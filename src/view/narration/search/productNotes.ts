@@ -3,7 +3,7 @@
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
 import { formatPrice } from "../../store/format.ts";
-import type { StorefrontProduct } from "../../store/search/storefrontResults.ts";
+import type { MarkedResult } from "../../store/search/markedResults.ts";
 
 /** A note under a product. `value` is a price or name that follows the words in bold type. */
 interface Note {
@@ -23,14 +23,14 @@ export function formatProductValue(payload: ItemPayload): string {
   }
 }
 
-function describeStaleProduct({ item, now }: StorefrontProduct): Note {
+function describeStaleProduct({ item, now }: MarkedResult): Note {
   if (now === undefined) return { words: "stale" };
   const [before, after] = [formatProductValue(item.payload), formatProductValue(now)];
   if (after !== before && after !== "") return { words: now.kind === "product" ? "now costs" : "is now", value: after };
   return now.name === item.payload.name ? { words: "stale description" } : { words: "renamed to", value: now.name };
 }
 
-function describeLostUpdate({ item, now }: StorefrontProduct): Note {
+function describeLostUpdate({ item, now }: MarkedResult): Note {
   if (now === undefined) return { words: "its deletion was lost" };
   const worth = formatProductValue(now);
   return worth !== "" && worth !== formatProductValue(item.payload)
@@ -38,8 +38,8 @@ function describeLostUpdate({ item, now }: StorefrontProduct): Note {
     : { words: "its latest update was lost" };
 }
 
-/** The note for a product; undefined when the customer sees its true state. */
-export function getProductNote(product: StorefrontProduct): Note | undefined {
+/** The note for a product; undefined when the client sees its true state. */
+export function getProductNote(product: MarkedResult): Note | undefined {
   const { mark, isShown, insteadOf, hasOlder } = product;
   switch (mark) {
     case undefined:

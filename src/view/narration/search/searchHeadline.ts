@@ -3,7 +3,7 @@ import { selectStory } from "../selectStory.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { findRecentLoss } from "../storyHistory.ts";
 import type { Story } from "../storyTypes.ts";
-import { narrateStorefront, type StorefrontContext } from "./storefrontStories.ts";
+import { narratePreview, type PreviewContext } from "./previewStories.ts";
 
 /** True during an election, a failover or an outage, and after a loss. */
 function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: StoryContext): boolean {
@@ -12,13 +12,13 @@ function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: St
 }
 
 /** Wrong results keep the headline. Correct ones give way to urgent news, and a client's missing answer to an outage. */
-export function narrateSearch(context: StoryContext, watching: StorefrontContext): Story {
-  const search = narrateStorefront(context, watching);
+export function narrateSearch(context: StoryContext, preview: PreviewContext): Story {
+  const search = narratePreview(context, preview);
   const cluster = selectStory(context.facts);
-  const { answer, isInstead } = watching;
+  const { answer, isReplicaChosen } = preview;
   const givesWay =
     answer === undefined
-      ? !isInstead && cluster.explains === "writeOutage"
+      ? !isReplicaChosen && cluster.explains === "writeOutage"
       : !answer.isWrong && isUrgent(cluster, context);
   if (!givesWay) return search;
   const { sentence, warnsOfLoss, step } = cluster;

@@ -2,20 +2,27 @@
 import { plural } from "../../../base/formatText.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
+import type { MarkedResult } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
-import type { StorefrontProduct } from "../../store/search/storefrontResults.ts";
 import { formatClientName } from "../storyPhrases.ts";
-import type { StorefrontContext } from "./storefrontStories.ts";
+import type { PreviewContext } from "./previewStories.ts";
 
 /** Follows "Preview:". */
-export function describePreview({ shop, server, isInstead, waits, answer, merged }: StorefrontContext): string {
-  const client = formatClientName(shop);
-  if (server === undefined) return `${client} would get no answer.`;
-  const replica = shownName(server);
-  if (isInstead) return `${replica}’s own data.`;
+export function describePreview({
+  clientId,
+  replicaId,
+  isReplicaChosen,
+  waits,
+  answer,
+  mergedCount,
+}: PreviewContext): string {
+  const client = formatClientName(clientId);
+  if (replicaId === undefined) return `${client} would get no answer.`;
+  const replica = shownName(replicaId);
+  if (isReplicaChosen) return `${replica}’s own data.`;
   if (waits) return `${client} would wait for ${replica}.`;
   if (answer === undefined) return `${client} would get no answer.`;
-  return `${client} would get this from ${replica}${merged === undefined ? "" : `, which merges ${merged} answers`}.`;
+  return `${client} would get this from ${replica}${mergedCount === undefined ? "" : `, which merges ${mergedCount} answers`}.`;
 }
 
 /** Follows "Sent at 10.600 s:". */
@@ -35,7 +42,7 @@ export interface AnswerVerdict {
 const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
 
 /** Counts the worst kind of fault in an answer. `isAtRisk` tells whether an item's write still awaits its rollback. */
-export function judgeAnswer(products: readonly StorefrontProduct[], isAtRisk: (id: string) => boolean): AnswerVerdict {
+export function judgeAnswer(products: readonly MarkedResult[], isAtRisk: (id: string) => boolean): AnswerVerdict {
   const count = (marks: readonly SearchMark[]): number =>
     products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
   const lost = products.filter(({ mark, item }) => mark === "lost" && !isAtRisk(item.id)).length;

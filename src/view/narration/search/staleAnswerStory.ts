@@ -77,9 +77,9 @@ function isStillValid(
 }
 
 export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummary): Story | undefined {
-  const { comparison, question, replicas, cuts } = context.facts;
+  const { comparison, query, replicas, cuts } = context.facts;
   const { replicaId } = replica;
-  if (question.vector === undefined || comparison === undefined) return undefined;
+  if (query.vector === undefined || comparison === undefined) return undefined;
   if (!answersClient(context, replica) || !isStillValid(context, replica, comparison)) return undefined;
   const answer = getAnswerViaReplica(comparison, { replicas, cuts, config: context.run }, replicaId);
   if (answer === undefined || !isWrong(comparison, answer)) return undefined;

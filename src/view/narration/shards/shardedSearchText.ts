@@ -87,7 +87,7 @@ export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAn
   return { sentence, reason: `${count} of the best ${spellNumber(truth.length)} ${verb} missing.` };
 }
 
-/** The quality of an answer for the customer: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
+/** The quality of an answer for the client: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
 export function describeMergedAnswerQuality(answer: MergedAnswer): string {
   if (answer.outcome !== "whole" || omitsShards(answer)) return describeShardResponses(answer);
   const [wrong] = answer.neighbours.flatMap(({ fault, shard }) => (fault === undefined ? [] : [{ why: fault, shard }]));

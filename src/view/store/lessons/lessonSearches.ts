@@ -28,6 +28,6 @@ export function countVisibleSearches(state: ViewState): number {
 
 /** Converts a scripted search to the query that a user would have typed. */
 export function searchCommandToQuery({ values, text = "" }: SearchCommand): SearchQuery {
-  const label = text === "" ? "a customer’s search" : text;
+  const label = text === "" ? "a client’s search" : text;
   return { text, label, itemId: undefined, vector: values, problem: undefined };
 }

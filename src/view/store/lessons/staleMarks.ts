@@ -14,7 +14,7 @@ export function getUpcomingShopKey(state: ViewState): string | undefined {
     classSession.whyVotesOnly !== undefined
   )
     return undefined;
-  if (state.watched?.lesson === undefined || progress?.step !== "answered") return undefined;
+  if (state.search.lesson === undefined || progress?.step !== "answered") return undefined;
   return getCurrentScene(progress)?.customers === undefined ? undefined : questionKey(state);
 }
 

@@ -8,46 +8,42 @@ import type { Frame } from "../../../model/protocol/frame.ts";
 import { votersByDistance } from "../../../model/protocol/network/roundTrips.ts";
 import type { ReplicaAnswer, SearchComparison } from "../../../model/protocol/search/searchComparison.ts";
 import { type ConnectivityState, reachableFrom } from "../clusterSelectors.ts";
+import { type MarkedResult, type MarkedResults, markResults, mergeReplicaAnswers } from "./markedResults.ts";
 import { predictRead } from "./readPrediction.ts";
-import {
-  buildStorefrontResults,
-  mergeReplicaAnswers,
-  type StorefrontProduct,
-  type StorefrontResults,
-} from "./storefrontResults.ts";
 
 export interface ClientResults {
   /** The replica that the client queries, or undefined if no reachable replica would answer. */
-  readonly server: ReplicaId | undefined;
+  readonly replicaId: ReplicaId | undefined;
   /** Undefined if no replica answers, or if the client must wait for fresher data. */
-  readonly answer: StorefrontResults | undefined;
+  readonly answer: MarkedResults | undefined;
 }
 
 /**
- * The answer that the replica `server` returns. A leaderless coordinator merges the answers of the R nearest reachable
+ * The answer that the replica `replicaId` returns. A leaderless coordinator merges the answers of the R nearest reachable
  * replicas.
  */
 export function getAnswerViaReplica(
   comparison: SearchComparison,
   facts: ConnectivityState & { readonly config: RunConfig },
-  server: ReplicaId,
+  replicaId: ReplicaId,
 ): ReplicaAnswer | undefined {
   const { config } = facts;
-  const own = comparison.answers.find(({ replicaId }) => replicaId === server);
+  const own = comparison.answers.find((one) => one.replicaId === replicaId);
   if (own?.alive !== true || hasLeader(config.cluster)) return own;
-  const reached = reachableFrom(facts, server);
-  const asked = votersByDistance(config, server).filter((id) => id === server || reached.includes(id));
+  const reached = reachableFrom(facts, replicaId);
+  const asked = votersByDistance(config, replicaId).filter((id) => id === replicaId || reached.includes(id));
   const { confirmNeighbours } = leaderlessConfigOf(config.cluster);
   return mergeReplicaAnswers(comparison, asked.slice(0, config.cluster.readQuorum), confirmNeighbours);
 }
 
-export function getClientResults(frame: Frame, comparison: SearchComparison, shop: ClientId): ClientResults {
-  const { replicaId: server, waits } = predictRead(frame, shop);
-  const own = server === undefined || waits === "yes" ? undefined : getAnswerViaReplica(comparison, frame, server);
-  return { server, answer: own?.alive === true ? buildStorefrontResults(comparison, own) : undefined };
+export function getClientResults(frame: Frame, comparison: SearchComparison, clientId: ClientId): ClientResults {
+  const { replicaId, waits } = predictRead(frame, clientId);
+  const own =
+    replicaId === undefined || waits === "yes" ? undefined : getAnswerViaReplica(comparison, frame, replicaId);
+  return { replicaId, answer: own?.alive === true ? markResults(comparison, own) : undefined };
 }
 
 /** True if the displayed price differs from the latest acknowledged price. */
-export function hasStalePrice({ item: { payload }, isShown, now }: StorefrontProduct): boolean {
+export function hasStalePrice({ item: { payload }, isShown, now }: MarkedResult): boolean {
   return isShown && payload.kind === "product" && now?.kind === "product" && now.priceCents !== payload.priceCents;
 }

@@ -9,7 +9,7 @@ import {
   type ReadPolicy,
 } from "../../../model/protocol/config/config.ts";
 import { mayWaitForRefresh, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
-import type { ClientFrame, Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { ClientFrame, ReadFacts, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../names/shownNames.ts";
@@ -35,7 +35,7 @@ function describePolicy(cluster: ClusterConfig): string {
 
 interface ReadPredictor {
   readonly words: (cluster: ClusterConfig) => string;
-  readonly answer: (facts: PolicyFacts, client: ClientFrame) => ReadPrediction;
+  readonly answer: (facts: ReadFacts, client: ClientFrame) => ReadPrediction;
 }
 
 const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
@@ -59,13 +59,8 @@ export interface ReadPrediction {
   readonly waits: "no" | "perhaps" | "yes";
 }
 
-type PolicyFacts = Pick<
-  Frame,
-  "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group" | "controller"
->;
-
 /** The reason why a client asks a replica that is not the nearest one. */
-function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
+function explainRouting({ sharded }: ReadFacts, { clientId, home }: ClientFrame, asked: string): string {
   const me = shownName(clientId);
   switch (sharded?.config.routing) {
     case "random":
@@ -77,7 +72,7 @@ function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFram
   }
 }
 
-function reaches({ cuts }: PolicyFacts, a: Address, b: Address): boolean {
+function reaches({ cuts }: ReadFacts, a: Address, b: Address): boolean {
   return a === b || isConnected(cuts, a, b);
 }
 
@@ -94,7 +89,7 @@ function noAnswer(reason: string): ReadPrediction {
  * Finds the replica where a read ends up, given that a refused connection makes the client try the next replica
  * immediately.
  */
-function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
+function afterRefusals(facts: ReadFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
   const { replicas } = facts;
   const first = Math.max(
     0,
@@ -106,17 +101,14 @@ function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): 
 }
 
 /** Under the policy "any", the rules refuse a read for no other reason. */
-function knowsItIsOutOfSync(
-  { config, replicas, controller }: PolicyFacts,
-  { replicaId, status }: ReplicaFrame,
-): boolean {
+function knowsItIsOutOfSync({ config, replicas, controller }: ReadFacts, { replicaId, status }: ReplicaFrame): boolean {
   if (controller === undefined) return false;
   const rules = quorumRulesAmong({ ...config.cluster, readPolicy: "any" }, listReplicaIds(replicas), { controller });
   return !rules.canRead(replicaId, [replicaId], status.role === "leader" ? replicaId : undefined);
 }
 
 /** The replica that the client asks now, or the reason why that replica gives no answer. */
-function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFrame | ReadPrediction {
+function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame | ReadPrediction {
   const { clientId } = client;
   const readsAt = afterRefusals(facts, client);
   const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
@@ -146,7 +138,7 @@ function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFra
 
 /** The read quorum of `coordinator`, with the replicas that would respond and count towards it. */
 function tallyReadQuorum(
-  facts: PolicyFacts,
+  facts: ReadFacts,
   coordinator: ReplicaId,
 ): QuorumTally & { readonly answering: readonly ReplicaFrame[] } {
   const { config, replicas } = facts;
@@ -160,7 +152,7 @@ function tallyReadQuorum(
   return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
 }
 
-function predictLeaderRead(facts: PolicyFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
+function predictLeaderRead(facts: ReadFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
   const me = shownName(client.clientId);
   const leaders = facts.replicas
     .filter((replica) => canServe(replica) && replica.status.role === "leader")
@@ -187,9 +179,9 @@ type Responders = readonly [ReplicaFrame, ...ReplicaFrame[]];
 
 /** Combines the first R answers with `together`, provided that the coordinator can reach R replicas. */
 function predictQuorumRead(
-  facts: PolicyFacts,
+  facts: ReadFacts,
   client: ClientFrame,
-  together: (facts: PolicyFacts, took: Responders, answering: number) => ReadPrediction,
+  together: (facts: ReadFacts, took: Responders, answering: number) => ReadPrediction,
 ): ReadPrediction {
   const coordinator = findQueriedReplica(facts, client);
   if ("reason" in coordinator) return coordinator;
@@ -204,7 +196,7 @@ function predictQuorumRead(
   return together(facts, [coordinator, ...others.slice(0, needed - 1)], reached);
 }
 
-function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: number): ReadPrediction {
+function pickMostUpToDate({ config }: ReadFacts, took: Responders, answering: number): ReadPrediction {
   const { rules } = config.cluster;
   const readQuorum = took.length;
   const best = took.reduce((one, other) =>
@@ -225,7 +217,7 @@ function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: 
 }
 
 /** The answer without a leader: the newest version of each item in the first R answers. */
-function predictLeaderlessMerge(_: PolicyFacts, took: Responders): ReadPrediction {
+function predictLeaderlessMerge(_: ReadFacts, took: Responders): ReadPrediction {
   const readQuorum = took.length;
   const [{ replicaId }] = took;
   const name = shownName(replicaId);
@@ -243,7 +235,7 @@ function hasMore({ lastLogTerm, lastLogIndex }: ReplicaFrame, best: ReplicaFrame
 }
 
 /** Predicts the replica that would answer a search of this client now, and the reason. */
-export function predictRead(frame: PolicyFacts, clientId: ClientId): ReadPrediction {
+export function predictRead(frame: ReadFacts, clientId: ClientId): ReadPrediction {
   const now = withCurrentMembers(frame);
   // Only voters answer reads. Other replicas redirect the client.
   const facts = { ...now, replicas: filterVoters(now.replicas) };
@@ -254,7 +246,7 @@ export function predictRead(frame: PolicyFacts, clientId: ClientId): ReadPredict
 
 function addRefreshWait(
   prediction: ReadPrediction,
-  { replicas, config }: PolicyFacts,
+  { replicas, config }: ReadFacts,
   client: ClientFrame,
 ): ReadPrediction {
   if (prediction.waits === "yes" || !mayWaitForRefresh(config.cluster)) return prediction;
@@ -268,7 +260,7 @@ function addRefreshWait(
   return { ...prediction, reason, waits: isCertain ? "yes" : "perhaps" };
 }
 
-function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPrediction {
+function predictByPolicy(facts: ReadFacts, client: ClientFrame): ReadPrediction {
   const { clientId } = client;
   const { readPolicy } = facts.config.cluster;
   if (onlyLeaderAnswers(readPolicy)) {
@@ -287,7 +279,7 @@ function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPredictio
 
 /** The reason why a client has to wait for `replica`; undefined when it answers immediately. */
 function describeWait(
-  { config, virtualNow }: PolicyFacts,
+  { config, virtualNow }: ReadFacts,
   replica: ReplicaFrame,
   client: ClientFrame,
 ): string | undefined {

@@ -28,8 +28,8 @@ export interface RecommendationCard {
 }
 
 /** The recommendations of one replica, and the missing products, grouped by the reason. */
-export interface ShopWindow {
-  /** "waits": the read policy makes the customer wait, or may do so, and the current data is not the answer. */
+export interface RecommendationList {
+  /** "waits": the read policy makes the client wait, or may do so, and the current data is not the answer. */
   readonly state: "right" | "wrong" | "empty" | "waits";
   readonly cards: readonly RecommendationCard[];
   /** Products that should be recommended, but that the replica lacks. */
@@ -81,7 +81,7 @@ export function buildRecommendations(
   replicaId: ReplicaId,
   itemId: string,
   k: number,
-): ShopWindow {
+): RecommendationList {
   const others = (found: readonly JudgedNeighbour[]) => found.filter(({ id }) => id !== itemId).slice(0, k);
   const answer = comparison.answers.find((known) => known.replicaId === replicaId);
   const truth = others(comparison.truth);
@@ -122,10 +122,10 @@ export function describeMissingPrice(answer: ReplicaAnswer | undefined): string 
 }
 
 /**
- * The recommendations while the customer may have to wait. Right ones are shown, because they will be the same
- * afterwards. Wrong ones are hidden, because the customer may never see them.
+ * The recommendations while the client may have to wait. Right ones are shown, because they will be the same
+ * afterwards. Wrong ones are hidden, because the client may never see them.
  */
-export function toPendingRecommendations(window: ShopWindow): ShopWindow {
+export function toPendingRecommendations(window: RecommendationList): RecommendationList {
   return window.state === "right"
     ? { ...window, state: "waits" }
     : {
@@ -145,12 +145,12 @@ function named(items: readonly Item[]): string {
   return items.length > 2 ? `${shown.join(", ")} and ${plural(items.length - 2, "more", "more")}` : formatList(shown);
 }
 
-function markedAs(wanted: RecommendationMark, { cards }: ShopWindow): readonly Item[] {
+function markedAs(wanted: RecommendationMark, { cards }: RecommendationList): readonly Item[] {
   return cards.filter(({ mark }) => mark === wanted).map(({ item }) => item);
 }
 
 /** Describes the most visible error that catching up will fix. `then` selects the past tense. */
-function describeStaleness(window: ShopWindow, then: boolean): string | undefined {
+function describeStaleness(window: RecommendationList, then: boolean): string | undefined {
   const [ghosts, old] = [markedAs("ghost", window), markedAs("outdated", window)];
   const { missing } = window;
   if (ghosts.length > 0) {
@@ -164,7 +164,7 @@ function describeStaleness(window: ShopWindow, then: boolean): string | undefine
 }
 
 /** A fault that stays because an acknowledged write is lost. */
-function describeLoss(window: ShopWindow): string | undefined {
+function describeLoss(window: RecommendationList): string | undefined {
   const [older, undeleted] = [markedAs("newerLost", window), markedAs("deleteLost", window)];
   const { lost } = window;
   if (lost.length > 0) return `${named(lost)} ${lost.length === 1 ? "is" : "are"} permanently lost`;
@@ -172,14 +172,14 @@ function describeLoss(window: ShopWindow): string | undefined {
   return undeleted.length > 0 ? `the acknowledged delete of ${named(undeleted)} is permanently lost` : undefined;
 }
 
-function describeCorrectResult({ cards, unconfirmed }: ShopWindow): string {
+function describeCorrectResult({ cards, unconfirmed }: RecommendationList): string {
   return unconfirmed.length > 0 || cards.some(({ mark }) => mark === "unconfirmed")
     ? "the correct products, including writes that are not yet acknowledged"
     : "the correct products";
 }
 
-/** One line that explains the recommendations in the shop panel. */
-export function explainRecommendations(window: ShopWindow, replica: ReplicaSummary | undefined): string {
+/** One line that explains the recommendations on a result's page. */
+export function explainRecommendations(window: RecommendationList, replica: ReplicaSummary | undefined): string {
   if (replica === undefined) return "There is no such replica.";
   const name = shownName(replica.replicaId);
   if (!replica.alive) return `${name} is down, so there are no recommendations.`;

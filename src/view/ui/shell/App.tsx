@@ -70,9 +70,9 @@ const CommandPalette = lazyComponent("The command palette", () => import("./pale
 });
 
 // The search panel and the shard grid report load failures, so the components that accompany them can stay quiet.
-const CustomerText = lazyComponent(
+const SearchText = lazyComponent(
   "The search’s story",
-  () => import("../views/cluster/storyPanel/CustomerNarration.tsx"),
+  () => import("../views/cluster/storyPanel/SearchNarration.tsx"),
   { isQuiet: true, waiting: <StoryPanel /> },
 );
 const StepText = lazyComponent<{ readonly children: ReactNode }>(
@@ -155,7 +155,7 @@ function StageNarration() {
   const followsItem = useView(({ followed }) => followed !== undefined);
   const hasStepped = useView(({ stepped }) => stepped !== undefined);
   if (isTaught) return null;
-  if (isOfSearch && !hasStepped && !isSharded && !followsDrill) return <CustomerText />;
+  if (isOfSearch && !hasStepped && !isSharded && !followsDrill) return <SearchText />;
   const usual = followsDrill ? <DrillText /> : isSharded ? <ShardText /> : <StoryPanel />;
   return followsItem || hasStepped ? <StepText>{usual}</StepText> : usual;
 }

@@ -10,13 +10,14 @@ import { compareSearch, type SearchableRun } from "../../../../src/host/searchCo
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
 import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards/shards.ts";
+import { setQuery } from "../../../../src/view/controllers/search.ts";
 import { createTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
 import { performStoryAction } from "../../../../src/view/controllers/storyActions.ts";
 import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
-import { narrateStorefront } from "../../../../src/view/narration/search/storefrontStories.ts";
+import { narratePreview } from "../../../../src/view/narration/search/previewStories.ts";
 import { createStoryContext } from "../../../../src/view/narration/storyContext.ts";
 import type { Story } from "../../../../src/view/narration/storyTypes.ts";
-import { deriveCustomerState } from "../../../../src/view/ui/shared/hooks/useCustomer.ts";
+import { derivePreview } from "../../../../src/view/ui/shared/hooks/useSearchPreview.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { buildMenuConfig, MenuRun } from "../../../support/menuRun.ts";
 
@@ -33,13 +34,13 @@ async function readSearchStory({ run, store }: MenuRun): Promise<Story> {
     isExact: true,
     look: async (id, name, ...about) => queryReplica(present(run.replicas.get(id), "a replica"), name, ...about),
   };
-  const comparison = await compareSearch(run.state, stores, present(state.question.vector, "a query"), 5);
-  const watching = deriveCustomerState(present(state.watched, "an open search"), comparison, {
+  const comparison = await compareSearch(run.state, stores, present(state.query.vector, "a query"), 5);
+  const watching = derivePreview(present(state.search, "an open search"), comparison, {
     ...state,
     config,
     policy: undefined,
   });
-  return narrateStorefront(createStoryContext(state, config), watching);
+  return narratePreview(createStoryContext(state, config), watching);
 }
 
 const CASES = [1, 2, 3]
@@ -110,7 +111,7 @@ it("searches on an isolated replica, not on the one that its client has moved to
   await page.choose(r3, "Isolate");
   page.storyAfter(seconds(3));
   await page.choose(r3, "Search here");
-  expect(page.store.getState().watched?.server).toBe(r3);
+  expect(page.store.getState().search.replicaId).toBe(r3);
 });
 
 it("keeps a query that the user typed", async () => {
@@ -118,9 +119,9 @@ it("keeps a query that the user typed", async () => {
   const page = new MenuRun(config);
   await page.choose(r3, "Slow down");
   page.storyAfter(seconds(5));
-  page.store.getState().ask(createTextQuery(config.workload, "red"));
+  setQuery(page, createTextQuery(config.workload, "red"));
   await page.choose(r3, "Search here");
-  expect(page.store.getState().question.text).toBe("red");
+  expect(page.store.getState().query.text).toBe("red");
 });
 
 it.each([3, 5, 9])("a slowed leader of %i replicas stays in office", async (replicaCount) => {

@@ -1,14 +1,15 @@
 // While a request is pending, no view presents the previous answer as the answer to it.
+
 import { act, renderHook, waitFor } from "@testing-library/react";
 import type { ReactNode } from "react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { setTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
+import { setQuery, setTextQuery } from "../../../../src/view/controllers/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
+import { useResultPage } from "../../../../src/view/ui/shell/panels/search/result/useResultPage.ts";
 import { useSearchPolling } from "../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
 import { useIndexReport } from "../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
-import { useShop } from "../../../../src/view/ui/shell/panels/shop/useShop.ts";
 import { useConflicts } from "../../../../src/view/ui/views/conflicts/useConflicts.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 
@@ -17,9 +18,9 @@ async function renderInPage<Result>(useResult: () => Result) {
   await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
   await setTextQuery(page, "tent");
   page.store.setState({ panel: "search", sheetOpen: true });
-  const { question, ask } = page.store.getState();
+  const { query } = page.store.getState();
   const askOther = () =>
-    act(() => ask({ ...question, label: "other", vector: present(question.vector, "a vector").toReversed() }));
+    act(() => setQuery(page, { ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }));
   const wrapper = ({ children }: { children: ReactNode }) => <AppContext value={page}>{children}</AppContext>;
   return { ...page, askOther, ...renderHook(useResult, { wrapper }) };
 }
@@ -40,7 +41,7 @@ it("keeps search results and conflicts with the query that they answer", async (
     useSearchPolling();
     return useConflicts(undefined);
   });
-  const readLabels = () => [store.getState().answeredQuestion.label, result.current?.queryLabel];
+  const readLabels = () => [store.getState().answeredQuery.label, result.current?.queryLabel];
   await waitFor(() => expect(readLabels()).toEqual(["tent", "tent"]));
   askOther();
   expect(readLabels()).toEqual(["tent", "tent"]);
@@ -48,7 +49,7 @@ it("keeps search results and conflicts with the query that they answer", async (
 });
 
 it("withholds the index report and the recommendations of a previous run", async () => {
-  const { store, result } = await renderInPage(() => [useIndexReport(), useShop().comparison]);
+  const { store, result } = await renderInPage(() => [useIndexReport(), useResultPage().comparison]);
   await waitFor(() => expect(result.current).not.toContain(undefined));
   act(() => store.setState(({ runId }) => ({ runId: runId + 1 })));
   expect(result.current).toEqual([undefined, undefined]);

@@ -1,10 +1,11 @@
 // The stack of views, the order in which Escape closes things, and the views that links and addresses open.
+
 import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { parseRunDocument, serializeRunDocument } from "../../../../src/data/link/runDocument.ts";
 import { inEveryMode } from "../../../../src/model/protocol/comparison.ts";
-import { setTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
+import { setTextQuery } from "../../../../src/view/controllers/search.ts";
 import { toggleSharding } from "../../../../src/view/controllers/shardSettings.ts";
 import { saveShownDrill } from "../../../../src/view/storage/shownDrill.ts";
 import { listOpenViews, withViews } from "../../../../src/view/store/openViews.ts";
@@ -97,7 +98,7 @@ it("keeps the map's query and the open shard in a link", async () => {
   const page = await openPage();
   page.store.setState(withViews(["map"]));
   await setTextQuery(page, "warm jacket");
-  expect((await openInOtherPage(page)).question).toEqual(page.store.getState().question);
+  expect((await openInOtherPage(page)).query).toEqual(page.store.getState().query);
   await toggleSharding(page);
   await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
   await openShard(page, 2);
@@ -139,7 +140,7 @@ it("ignores a selection that the run does not have", async () => {
     shard: undefined,
     mapReplica: undefined,
     mapPair: undefined,
-    question: { itemId: undefined },
+    query: { itemId: undefined },
   });
 });
 

@@ -2,20 +2,23 @@
  * The search field for imported vectors. The user picks an item as the query, because we have no model to embed text
  * for them.
  */
+
 import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/embedQuery.ts";
 import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { setQuery } from "../../../controllers/search.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
-import { useView } from "../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
 export default function SearchByItem({ data, wanted }: { readonly data: ImportedDataset; readonly wanted: number }) {
-  const ask = useView((state) => state.ask);
-  const isOpen = useView(({ question }) => question.vector !== undefined);
-  const problem = useView(({ question }) => question.problem);
+  const services = useServices();
+  const isOpen = useView(({ query }) => query.vector !== undefined);
+  const problem = useView(({ query }) => query.problem);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
-    if (draft !== undefined) ask(createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
+    if (draft !== undefined)
+      setQuery(services, createVectorQuery({ id, payload: draft.payload, values: draft.embedding }));
   };
   return (
     <div className="rows">

@@ -4,7 +4,7 @@ import { present } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
 import { updateWhatIf } from "../../../controllers/closePreview.ts";
-import { openRanks, openSearch } from "../../../controllers/storefront.ts";
+import { openSearch } from "../../../controllers/search.ts";
 import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
 import { pickMachineToKill, summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
@@ -78,10 +78,10 @@ export const VIEW_ACTIONS = {
     name: "Search products",
     key: "/",
     group: "View",
-    help: { description: "See what a customer would find", synonyms: ["query", "read", "shop"] },
+    help: { description: "See what a client would find", synonyms: ["query", "read", "shop"] },
     isAllowed: always,
     whenPresenting: "keepsKey",
-    perform: openSearch,
+    perform: (services) => openSearch(services),
   },
   answers: {
     name: "Compare replicas’ results",
@@ -91,7 +91,7 @@ export const VIEW_ACTIONS = {
     isAllowed: hasRun,
     whyUnavailable: (state) =>
       isShardOverview(state) ? "Each shard has its own replicas. Open a shard to compare them." : undefined,
-    perform: openRanks,
+    perform: (services) => openSearch(services, "options"),
   },
   suppose: {
     name: "Preview a machine failure",

@@ -80,7 +80,7 @@ function getHistoryKey({ runId, travelled, sharded }: Pick<RunState, "runId" | "
 
 /** True if the run, branch, shard or search query has changed. */
 function hasContextChanged(now: ViewState, before: ViewState): boolean {
-  return now.question !== before.question || getHistoryKey(now) !== getHistoryKey(before);
+  return now.query !== before.query || getHistoryKey(now) !== getHistoryKey(before);
 }
 
 /** The story as shown on the page. Empty in a presented lesson or puzzle, which announces its own text. */

@@ -20,7 +20,6 @@ const PanelMenu = lazyPopup("The list of panels", () => import("./PanelMenu.tsx"
 
 const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body: ComponentType }>> = {
   search: { title: "Search", Body: SearchPanel },
-  shop: { title: "Search", Body: SearchPanel },
   write: { title: "Write", Body: WritePanel },
   events: { title: "Events", Body: lazyComponent("The event list", () => import("./events/EventsPanel.tsx")) },
   settings: {

@@ -14,12 +14,14 @@ import {
 import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
+import { updateSearch } from "../../../controllers/search.ts";
 import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";
 import { withViews } from "../../../store/openViews.ts";
 import { FIRST_BRANCH } from "../../../store/timeline/branch.ts";
-import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
+import type { LoadedScenario } from "../../../store/uiState.ts";
+import { PANEL_NAMES } from "../../../store/uiState.ts";
 import { isMainViewName } from "../../../store/views.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { resumeOpenLesson } from "../../teaching/lessons/lessonPlayback.ts";
@@ -76,7 +78,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     speed: frame?.playbackRate ?? playbackRate,
     playing: frame?.playing ?? playing,
     lesson: lesson?.name,
-    panel,
+    panel: panel === "search" && store.getState().search.page === "item" ? RESULT_PAGE_NAME : panel,
     picture: picture === "stage" ? undefined : picture,
     ...(selected === undefined ? {} : { selected }),
     ...(searchK === undefined ? {} : { neighbours: searchK }),
@@ -110,7 +112,8 @@ export function pauseAndCaptureRun(services: AppServices): Promise<{
   });
 }
 
-const panels: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
+/** The name under which links and saved runs store a result's page as their panel. */
+const RESULT_PAGE_NAME = "shop";
 
 function findBuiltInScenario(name: string | undefined): LoadedScenario | undefined {
   const found = name === undefined ? undefined : loadBuiltInScenario(name);
@@ -195,7 +198,9 @@ function restoreViewState({ store }: AppServices, content: RunContent): void {
   const branches = content.branches.map((branch, place) => ({ id: id + 1 + place, ...branch }));
   adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name, modeSwitch: content.modeSwitch });
   leaveNotice();
-  const panel = panels.find((known) => known === content.panel);
+  const isResultPage = content.panel === RESULT_PAGE_NAME;
+  const panel = isResultPage ? "search" : PANEL_NAMES.find((known) => known === content.panel);
+  if (isResultPage) updateSearch({ store }, { page: "item" });
   store.setState({
     lesson: deserializePuzzle(content) ?? findBuiltInScenario(content.lesson),
     hidesLesson: false,

@@ -4,7 +4,8 @@ import { micros } from "../../../../base/units.ts";
 import type { SavedSelection } from "../../../../data/link/savedSelection.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { createSimilarItemsQuery, setTextQuery } from "../../../controllers/searchQueries.ts";
+import { setQuery, setTextQuery } from "../../../controllers/search.ts";
+import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { MainViewName } from "../../../store/views.ts";
@@ -34,9 +35,9 @@ function restoreChoices({ compare }: SavedSelection, { config, branches }: ViewS
 }
 
 /** A search across shards is a command, so repeating it would change the run. */
-function captureQuery({ question, sharded }: ViewState): SavedSelection {
-  if (sharded !== undefined || question.isUsual === true) return {};
-  return { item: question.itemId, query: question.text === "" ? undefined : question.text };
+function captureQuery({ query, sharded }: ViewState): SavedSelection {
+  if (sharded !== undefined || query.isExample === true) return {};
+  return { item: query.itemId, query: query.text === "" ? undefined : query.text };
 }
 
 async function restoreQuery(services: AppServices, { item, query }: SavedSelection): Promise<void> {
@@ -45,7 +46,7 @@ async function restoreQuery(services: AppServices, { item, query }: SavedSelecti
   if (query !== undefined) await setTextQuery(services, query);
   else if (item !== undefined) {
     const found = (await session.ask("items")).find(({ id }) => id === item);
-    if (found !== undefined) store.getState().ask(createSimilarItemsQuery(found));
+    if (found !== undefined) setQuery({ store }, createSimilarItemsQuery(found));
   }
 }
 

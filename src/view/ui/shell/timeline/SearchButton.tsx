@@ -1,4 +1,4 @@
-import { openSearch } from "../../../controllers/storefront.ts";
+import { openSearch } from "../../../controllers/search.ts";
 import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -12,8 +12,8 @@ import {
 } from "../../../store/lessons/lessonProgress.ts";
 import { isPreviewShown } from "../../../store/search/searchPanel.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
-import { useCustomer } from "../../shared/hooks/useCustomer.ts";
 import { useRootAttribute } from "../../shared/hooks/useRootAttribute.ts";
+import { useSearchPreview } from "../../shared/hooks/useSearchPreview.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
 import { getAnswerPins, getNumberPins, placePins } from "./replicaPins.ts";
 import "./lesson.css";
@@ -91,9 +91,10 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   const isPreview = useView(({ preview }) => preview !== undefined);
   // Beside the search panel, the answering replica has a badge, and the lesson's text has the what-if values.
   const isSearching = useView(isPreviewShown);
-  const customer = useCustomer();
+  const preview = useSearchPreview();
   const member = progress && getHighlightedMember(progress);
-  const hasBadge = isSearching && customer?.answer !== undefined && !customer.isInstead && customer.server === member;
+  const hasBadge =
+    isSearching && preview?.answer !== undefined && !preview.isReplicaChosen && preview.replicaId === member;
   const ring = isSharded || isPreview || hasBadge ? undefined : ringAround(layout, member);
   useRootAttribute("ringed", ring === undefined ? undefined : "");
   if (progress === undefined || isSharded) return null;

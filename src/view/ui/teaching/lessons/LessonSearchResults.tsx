@@ -15,14 +15,14 @@ import {
 } from "../../../store/lessons/lessonProgress.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
-import { buildStorefrontResults } from "../../../store/search/storefrontResults.ts";
+import { markResults } from "../../../store/search/markedResults.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { findStepSearch, NOT_FOUND_NOTE, type RevealedSearch, useSearchReveal } from "./searchReveal.ts";
 
 /** A search answered by the client's local replica. */
 interface LocalSearch extends RevealedSearch {
-  readonly server: ReplicaId;
+  readonly replicaId: ReplicaId;
 }
 
 /** The search that the question is about. Undefined where the read policy may send it to another replica. */
@@ -30,7 +30,7 @@ function findLocalSearch(state: ViewState, progress: LessonProgress): LocalSearc
   const cluster = configForNewRun(state)?.cluster;
   if (cluster === undefined || (hasLeader(cluster) && cluster.readPolicy !== "any")) return undefined;
   const found = findStepSearch(state, progress);
-  return found && { ...found, server: homeReplicaOf(found.shop, cluster.replicaCount) };
+  return found && { ...found, replicaId: homeReplicaOf(found.clientId, cluster.replicaCount) };
 }
 
 /** A product that the search found, or one that it missed. */
@@ -43,10 +43,10 @@ interface Row {
 }
 
 /** Lists the products that a replica returned or missed, with the same notes as the search panel. */
-function buildResultRows(comparison: SearchComparison, state: ViewState, server: ReplicaId): readonly Row[] {
+function buildResultRows(comparison: SearchComparison, state: ViewState, replicaId: ReplicaId): readonly Row[] {
   const { config } = state;
-  const answer = config && getAnswerViaReplica(comparison, { ...state, config }, server);
-  return (answer === undefined ? [] : buildStorefrontResults(comparison, answer).products).map((product) => {
+  const answer = config && getAnswerViaReplica(comparison, { ...state, config }, replicaId);
+  return (answer === undefined ? [] : markResults(comparison, answer).products).map((product) => {
     const { item, isShown, mark } = product;
     const { words = "", value = "" } = (mark && getProductNote(product)) ?? {};
     const price = isShown ? formatProductValue(item.payload) : "";
@@ -104,7 +104,7 @@ function LocalResults() {
   });
   const [found, setFound] = useState<{
     readonly place: string;
-    readonly server: ReplicaId;
+    readonly replicaId: ReplicaId;
     readonly text: string;
     readonly rows: readonly Row[];
   }>();
@@ -112,17 +112,22 @@ function LocalResults() {
     const progress = selectLessonProgress(store.getState());
     const asked = progress && findLocalSearch(store.getState(), progress);
     if (place === undefined || asked === undefined) return;
-    const { server, question, k } = asked;
-    if (question.vector === undefined) return;
+    const { replicaId, query, k } = asked;
+    if (query.vector === undefined) return;
     // If the search fails, the table is omitted, because the text of the answer is sufficient.
-    session.ask("search", question.vector, k).then(
+    session.ask("search", query.vector, k).then(
       (comparison) =>
-        setFound({ place, server, text: question.text, rows: buildResultRows(comparison, store.getState(), server) }),
+        setFound({
+          place,
+          replicaId,
+          text: query.text,
+          rows: buildResultRows(comparison, store.getState(), replicaId),
+        }),
       () => setFound(undefined),
     );
   }, [session, store, place]);
   if (found === undefined || found.place !== place) return null;
-  return <ResultsTable source={`Search on ${nameOf(found.server)}`} text={found.text} rows={found.rows} />;
+  return <ResultsTable source={`Search on ${nameOf(found.replicaId)}`} text={found.text} rows={found.rows} />;
 }
 
 function hitToRow(hit: UserSearchHit, isShown: boolean): Row {
@@ -138,7 +143,7 @@ function PreviewResults() {
     useShallow((state) => {
       const progress = selectLessonProgress(state);
       const asked = progress && findStepSearch(state, progress);
-      return { search: state.searches.find(({ clientId }) => clientId === asked?.shop), text: asked?.question.text };
+      return { search: state.searches.find(({ clientId }) => clientId === asked?.clientId), text: asked?.query.text };
     }),
   );
   if (search?.answeredBy === undefined || text === undefined) return null;

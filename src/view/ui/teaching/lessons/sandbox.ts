@@ -21,6 +21,7 @@ import { queueConfigChange } from "../../../controllers/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { openResult } from "../../../controllers/search.ts";
 import { REAL_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
@@ -35,6 +36,7 @@ import {
 import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
 import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
+import { PANEL_NAMES } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { playLesson, playSideRun, prepareReplay } from "./lessonPlayback.ts";
@@ -43,11 +45,11 @@ export function getOpenSandbox(state: Pick<ViewState, "lesson">): LoadedScenario
   return isExploringLesson(state) ? state.lesson : undefined;
 }
 
-/** Names of the panels that the text of a lesson can mention. */
-const PANELS: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
+/** Names of the panels that the text of a lesson can mention. "shop" is a result's page. */
+const PANELS = [...PANEL_NAMES, "shop"] as const;
 
 /** The panel that `words` mention, as in "in the Write panel" or "under Write". */
-export function findMentionedPanel(words: string): PanelName | undefined {
+export function findMentionedPanel(words: string): PanelName | "shop" | undefined {
   return PANELS.find((panel) => new RegExp(`\\b(under ${panel}|${panel} panel)\\b`, "i").test(words));
 }
 
@@ -152,7 +154,8 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await startSandbox(services, { at: from, speed, about, actions: firstStep });
   const panel = findMentionedPanel(about);
-  if (panel !== undefined) store.getState().setPanel(panel);
+  if (panel === "shop") openResult(services, undefined);
+  else if (panel !== undefined) store.getState().setPanel(panel);
   else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
 }
 

@@ -5,6 +5,7 @@
 
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { type DiagramName, isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
+import { resetSearch, setQuery } from "../../../controllers/search.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import {
@@ -73,7 +74,7 @@ function useSceneView(): void {
   }, [store, isMap, isPlayed, pair, count]);
   useEffect(() => {
     // The picture of two replicas chooses its own query.
-    if (isMap && isPlayed && pair === undefined) store.getState().ask(getNthQuery(store.getState(), count));
+    if (isMap && isPlayed && pair === undefined) setQuery({ store }, getNthQuery(store.getState(), count));
   }, [store, isMap, isPlayed, pair, count]);
   useWaitForView(useView(getStepViewKey));
 }
@@ -92,7 +93,8 @@ export function useLessonLayout(): void {
     const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter(
       (picture) => !isPageView(picture),
     );
-    store.setState({ showsMarks: false, sheetOpen: false, footOpen: false, watched: undefined, ...withViews([]) });
+    resetSearch({ store });
+    store.setState({ showsMarks: false, footOpen: false, ...withViews([]) });
     return () => {
       // Compare, the drill, or a diagram with its own story replaces the lesson and must stay open.
       const now = store.getState();
@@ -103,7 +105,7 @@ export function useLessonLayout(): void {
   // A puzzle stays mounted when its presentation starts.
   const presents = useView((state) => state.presents);
   useLayoutEffect(() => {
-    if (presents) store.setState({ sheetOpen: false, watched: undefined });
+    if (presents) resetSearch({ store });
   }, [store, presents]);
   useSceneView();
 }

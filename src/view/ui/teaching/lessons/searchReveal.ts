@@ -7,11 +7,13 @@ import { useEffect } from "react";
 import type { ClientId } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Measure } from "../../../../model/protocol/lessons/lessonScenes.ts";
+import { resetSearch, setQuery, showSearch, updateSearch } from "../../../controllers/search.ts";
 import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { searchCommandToQuery } from "../../../store/lessons/lessonSearches.ts";
 import { hasLecturerMarkedResults } from "../../../store/lessons/staleMarks.ts";
 import { selectPreviewSpan } from "../../../store/lessons/whatIfState.ts";
-import { EMPTY_QUERY, type SearchQuery, type StorefrontState } from "../../../store/uiState.ts";
+import type { SearchState } from "../../../store/search/searchState.ts";
+import { EMPTY_QUERY, type SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, LARGE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
@@ -30,11 +32,11 @@ function listClientSearches({ lesson }: Pick<ViewState, "lesson">, client: Clien
 
 /** A client's search, as shown in the search panel. */
 export interface RevealedSearch {
-  readonly shop: ClientId;
-  readonly question: SearchQuery;
+  readonly clientId: ClientId;
+  readonly query: SearchQuery;
   /** The number of results requested. */
   readonly k: number;
-  readonly sought: StorefrontState["sought"];
+  readonly sought: SearchState["sought"];
 }
 
 /** `price` also names a client, but measures a read of one item. */
@@ -58,11 +60,11 @@ function findSearchWindow({ chapter: { scenes }, plan, at, step }: LessonProgres
 export const NOT_FOUND_NOTE = "not found";
 
 /** Returns the product as this client last wrote it before `until`, noting any later rename by another client. */
-function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: string, until: Micros) {
+function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, clientId: ClientId, id: string, until: Micros) {
   const writes = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "write" && command.draft.id === id && at <= until ? [command] : [],
   );
-  const [own, last] = [writes.findLast(({ client }) => client === shop)?.draft, writes.at(-1)?.draft];
+  const [own, last] = [writes.findLast(({ client }) => client === clientId)?.draft, writes.at(-1)?.draft];
   if (own?.kind !== "put" || last?.kind !== "put") return undefined;
   const { payload } = own;
   return { id, payload, note: last.payload.name === payload.name ? NOT_FOUND_NOTE : `now “${last.payload.name}”` };
@@ -72,10 +74,10 @@ function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, shop: Client
 export function findStepSearch(state: Pick<ViewState, "lesson">, progress: LessonProgress): RevealedSearch | undefined {
   const { measure, from, to } = findSearchWindow(progress) ?? {};
   if (measure === undefined || from === undefined || to === undefined || !isSearchMeasure(measure)) return undefined;
-  const shop = measure.client;
-  const found = listClientSearches(state, shop).find(({ at }) => at >= from && at <= to)?.command;
-  const sought = measure.of === "place" ? findExpectedProduct(state, shop, measure.id, to) : undefined;
-  return found && { shop, question: searchCommandToQuery(found), k: found.k, sought };
+  const clientId = measure.client;
+  const found = listClientSearches(state, clientId).find(({ at }) => at >= from && at <= to)?.command;
+  const sought = measure.of === "place" ? findExpectedProduct(state, clientId, measure.id, to) : undefined;
+  return found && { clientId, query: searchCommandToQuery(found), k: found.k, sought };
 }
 
 /** Marks the wrong results shortly after they appear, unless the lecturer controls the marks. */
@@ -86,10 +88,7 @@ function useDelayedMarks(place: string | undefined): void {
   useEffect(() => {
     if (place === undefined || isAwaited) return undefined;
     const timer = setTimeout(
-      () =>
-        store.setState(({ watched }) =>
-          watched === undefined ? {} : { watched: { ...watched, lesson: { hidesMarks: isMarked === false } } },
-        ),
+      () => store.getState().search.lesson && updateSearch({ store }, { lesson: { hidesMarks: isMarked === false } }),
       isMarked === undefined ? MARK_DELAY_MS : 0,
     );
     return () => clearTimeout(timer);
@@ -112,21 +111,18 @@ export function useSearchReveal(): boolean {
     return `${state.runId} ${progress.at}`;
   });
   useEffect(() => {
-    const { searchK, panel, ask } = store.getState();
+    const { searchK, panel } = store.getState();
     const progress = selectLessonProgress(store.getState());
     const found = progress && findStepSearch(store.getState(), progress);
     if (place === undefined || found === undefined) return undefined;
-    store.setState({
-      watched: { shop: found.shop, sought: found.sought, lesson: { hidesMarks: true } },
-      searchK: found.k,
-      panel: "search",
-      sheetOpen: true,
-      showsRanks: false,
-    });
-    ask(found.question);
+    const { clientId, sought } = found;
+    store.setState({ searchK: found.k });
+    showSearch({ store }, { clientId, replicaId: undefined, sought, lesson: { hidesMarks: true } });
+    setQuery({ store }, found.query);
     return () => {
-      store.setState({ watched: undefined, searchK, panel, sheetOpen: false });
-      ask(EMPTY_QUERY);
+      resetSearch({ store });
+      store.setState({ searchK, panel });
+      setQuery({ store }, EMPTY_QUERY);
     };
   }, [store, place]);
   useWaitForView(place);

@@ -17,7 +17,7 @@ export function groupPhonesByClient(
   numbers: readonly number[],
 ): Pick<ClassCustomers, "product" | "shops"> {
   const seen = frame.clients.map(({ clientId: shop }) => {
-    const { server, answer } = getClientResults(frame, comparison, shop);
+    const { replicaId: server, answer } = getClientResults(frame, comparison, shop);
     const phones = numbers.filter((number) => clientForPhone(number, frame.config.workload) === shop).length;
     const products = answer?.products.filter(({ isShown }) => isShown);
     return { shop, server: server === undefined ? "" : shownName(server), phones, products };

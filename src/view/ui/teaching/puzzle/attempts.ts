@@ -28,7 +28,7 @@ export interface PuzzleAttempt {
  */
 function mayDiffer(now: ViewState, before: ViewState): boolean {
   const isOther = now.runId !== before.runId || now.travelled.branch !== before.travelled.branch;
-  return isOther || now.undoRuns !== before.undoRuns || now.storeSearch?.at !== before.storeSearch?.at;
+  return isOther || now.undoRuns !== before.undoRuns || now.search.sent?.at !== before.search.sent?.at;
 }
 
 /**

@@ -20,8 +20,8 @@ interface AnsweredConflicts extends Conflicts {
 export function useConflicts(chosen: string | undefined): AnsweredConflicts | undefined {
   const services = useServices();
   const [conflicts, setConflicts] = useState<AnsweredConflicts>();
-  const query = useView((state) => state.question.vector);
-  const queryLabel = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
+  const query = useView((state) => state.query.vector);
+  const queryLabel = useView(({ query }) => (query.vector === undefined ? undefined : query.label));
   const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
   const told = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
   const isCut = useView(({ cuts }) => cuts.length > 0);

@@ -1,5 +1,7 @@
 /** Stops a run from the drill at its wrong answer, and previews a search that shows it. A preview leaves the run unchanged. */
+
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { setQuery, showSearch } from "../../../controllers/search.ts";
 import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
 import { seekTo } from "../../../controllers/seek.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../../../store/drillResult.ts";
@@ -7,7 +9,7 @@ import type { SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
-type PanelState = Pick<ViewState, "panel" | "sheetOpen" | "showsRanks" | "watched" | "question">;
+type PanelState = Pick<ViewState, "panel" | "sheetOpen" | "search" | "query">;
 
 /** A query whose best match is the wrong item: the replica's own copy, or else the item that the replica lacks. */
 async function createQuery({ session }: AppServices, { itemId: id, replicaId }: WrongAnswer): Promise<SearchQuery> {
@@ -21,7 +23,7 @@ async function createQuery({ session }: AppServices, { itemId: id, replicaId }: 
 
 /** The overview of the shards would send any other query as a real search, which changes the run. */
 function markAsExample(query: SearchQuery): SearchQuery {
-  return { ...query, isUsual: true };
+  return { ...query, isExample: true };
 }
 
 async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
@@ -38,14 +40,9 @@ async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Pr
   }
   const query = await createQuery(services, wrong);
   if (selectShownWrongAnswer(store.getState()) !== wrong) return;
-  store.setState({
-    question: markAsExample(query),
-    comparison: undefined,
-    panel: "search",
-    sheetOpen: true,
-    showsRanks: false,
-    watched: { server: wrong.replicaId },
-  });
+  store.setState({ comparison: undefined });
+  setQuery(services, markAsExample(query));
+  showSearch(services, { replicaId: wrong.replicaId });
 }
 
 function hasPlayedPast({ at }: WrongAnswer, now: ViewState, before: ViewState): boolean {
@@ -65,16 +62,16 @@ export function stopAtWrongAnswers(services: AppServices): void {
     if (ownPanel !== undefined && now.lesson?.drillResult === undefined) {
       const restored = ownPanel;
       ownPanel = undefined;
-      const question = now.sharded === undefined ? restored.question : markAsExample(restored.question);
-      store.setState({ ...restored, question, comparison: undefined });
+      const query = now.sharded === undefined ? restored.query : markAsExample(restored.query);
+      store.setState({ ...restored, query, comparison: undefined });
     }
     const wrong = selectDrillResult(now)?.wrongAnswer;
     if (wrong === undefined || now.picture === "drill") return;
     // Unlike `session.hold`, going back a frame does not keep the user from seeking to a later time.
     if (hasPlayedPast(wrong, now, before)) void seekTo(services, wrong.at);
     if (selectShownWrongAnswer(now) === undefined || selectShownWrongAnswer(before) === wrong) return;
-    const { panel, sheetOpen, showsRanks, watched, question } = now;
-    ownPanel ??= { panel, sheetOpen, showsRanks, watched, question };
+    const { panel, sheetOpen, search, query } = now;
+    ownPanel ??= { panel, sheetOpen, search, query };
     void notifyOnError(services, () => previewWrongAnswer(services, wrong));
   });
 }

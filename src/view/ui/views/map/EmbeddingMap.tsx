@@ -4,6 +4,7 @@
  */
 
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
+import { showSearch } from "../../../controllers/search.ts";
 import { findDisagreeingReplicas } from "../../../store/search/searchPair.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";
@@ -43,7 +44,7 @@ function SingleMap({ scene, isTold }: MapProps): ReactNode {
   useReportViewReady(true);
   const ask = (position: number) => {
     searchFromMap(scene, { kind: "item", position });
-    scene.services.store.getState().setPanel("search");
+    showSearch(scene.services);
   };
   return (
     <div className="map-body" data-overlaid={isTold ? "" : undefined}>

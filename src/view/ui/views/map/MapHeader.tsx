@@ -1,8 +1,10 @@
 /** The embedding map's header: a short explanation, and a search field whose query is plotted on the map. */
+
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { setQuery } from "../../../controllers/search.ts";
 import { getExampleQueries, selectDataset } from "../../../controllers/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
@@ -62,8 +64,7 @@ export function MapHint({ scene, words, hasCross }: MapHintProps) {
   const { store } = scene.services;
   const clear = () => {
     scene.store.setState({ dropped: undefined });
-    store.getState().ask(EMPTY_QUERY);
-    store.setState({ storeSearch: undefined });
+    setQuery({ store }, EMPTY_QUERY);
   };
   return (
     <p className="map-hint large" id={MAP_HINT_ID}>
@@ -78,14 +79,14 @@ export function MapHint({ scene, words, hasCross }: MapHintProps) {
 
 /** The explanation above the map of a cluster, with the search field. */
 export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
-  const question = useView((state) => state.question);
+  const query = useView((state) => state.query);
   const dropped = useStore(scene.store, (state) => state.dropped);
   const isOwn = useView(hasOwnData);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
-  const { itemId, problem } = question;
+  const { itemId, problem } = query;
   const own = itemId === undefined ? undefined : model.positions.get(itemId);
-  const isPlace = activeDroppedMarker({ question, dropped }) !== undefined;
+  const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
   const calm = isOwn ? "Select a point to see its neighbours." : "Your query is placed on the map too.";
   const item = own === undefined ? "this item" : model.nameAt(own);
   const words = isPlace
@@ -102,7 +103,7 @@ export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
 
 /** Shows a lesson's search query. Its space is reserved from the start so that the map does not shift. */
 export function LessonMapHeader({ scene }: { readonly scene: MapScene }) {
-  const text = useView((state) => state.question.text);
+  const text = useView((state) => state.query.text);
   return (
     <div className="map-narration" data-told="" data-over="">
       <p className="map-hint large strong" id={MAP_HINT_ID}>

@@ -6,6 +6,7 @@ import type { SearchIndexConfig } from "../../../../model/protocol/config/config
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { openSearch, setQuery } from "../../../controllers/search.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
@@ -34,12 +35,12 @@ export async function askForExample(
   reportsAgreement = false,
 ): Promise<void> {
   const { session, store } = services;
-  const { searchK, config, question, ask, notify } = store.getState();
+  const { searchK, config, query, notify } = store.getState();
   const k = searchK ?? config?.workload.k ?? 1;
   const examples = listExampleQueries(model);
   const found = await notifyOnError(services, () => askForPairedSearch(session, pair, examples, k));
-  if (found === undefined || store.getState().question !== question) return;
-  ask(found.question);
+  if (found === undefined || store.getState().query !== query) return;
+  setQuery({ store }, found.chosenQuery);
   if (reportsAgreement && compareResults(found.comparison, pair) === "same") {
     notify(
       `${formatNames(pair)} return the same items for all ${plural(examples.length, "sample search", "sample searches")}.`,
@@ -53,16 +54,16 @@ function IndexNote(): ReactNode {
 }
 
 interface LessonPairHeaderProps {
-  readonly question: SearchQuery | undefined;
+  readonly query: SearchQuery | undefined;
   /** True if the script has several queries, and the replicas visibly disagree about this one. */
   readonly differsMost: boolean;
 }
 
-export function LessonPairHeader({ question, differsMost }: LessonPairHeaderProps): ReactNode {
+export function LessonPairHeader({ query, differsMost }: LessonPairHeaderProps): ReactNode {
   return (
     <div className="target-header row wrap apart">
       <p>
-        <b>{question === undefined ? "" : `Search for “${question.label}”`}</b>
+        <b>{query === undefined ? "" : `Search for “${query.label}”`}</b>
         {differsMost ? <span className="target-detail quiet"> (the biggest disagreement)</span> : null}
       </p>
       <IndexNote />
@@ -81,13 +82,13 @@ const FIELD_NAMES = { form: "Search both replicas", field: "Query for both repli
 export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
   const { store } = useServices();
   const isImported = useView((state) => isImportedDataset(selectDataset(state)));
-  const label = useView(({ question }) => question.label);
+  const label = useView(({ query }) => query.label);
   return (
     <div className="target-header row wrap">
       {isImported ? (
         <p className="row spreads wrap">
           <b>{label}</b>
-          <Button onClick={() => store.getState().focusSearch()}>Choose an item</Button>
+          <Button onClick={() => void openSearch({ store })}>Choose an item</Button>
         </p>
       ) : (
         <SearchField className="spreads" showsLabel names={FIELD_NAMES} />

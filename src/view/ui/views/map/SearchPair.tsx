@@ -117,8 +117,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   );
   useReportViewReady(picture !== undefined || problem !== undefined);
   useEffect(() => {
-    if (isLoaded && !isTold && services.store.getState().question.label === "")
-      void askForExample(services, model, pair);
+    if (isLoaded && !isTold && services.store.getState().query.label === "") void askForExample(services, model, pair);
   }, [services, model, pair, isLoaded, isTold]);
 
   const root = useRef<HTMLDivElement>(null);
@@ -131,7 +130,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
   const [replays, setReplays] = useState(0);
   const sides = picture?.sides ?? [];
   const hopCount = Math.max(0, ...sides.map(({ route }) => (route?.stops.length ?? 1) - 1));
-  const playback = useHops(isRevealed && picture ? `${replays} ${shown?.question.label}` : undefined, hopCount);
+  const playback = useHops(isRevealed && picture ? `${replays} ${shown?.chosenQuery.label}` : undefined, hopCount);
   const [size, observe] = useBoxSize();
   const status =
     problem === undefined
@@ -142,7 +141,7 @@ export function SearchPair({ scene, pair, isTold }: SearchPairProps): ReactNode 
     <div className="target-pair column unringed" ref={root} tabIndex={-1} data-told={isTold ? "" : undefined}>
       {isTold ? (
         <LessonPairHeader
-          question={shown?.question}
+          query={shown?.chosenQuery}
           differsMost={
             isRevealed &&
             hasSeveralQueries &&

@@ -22,10 +22,10 @@ export function createReplicaMapRenderer({ store, services }: MapScene): MapRend
     names: CATEGORY_LABEL_STYLE,
     points: (model) => model.pointsOf(shown()),
     asked: (model) => {
-      const { question, answeredQuestion, comparison } = services.store.getState();
+      const { query, answeredQuery, comparison } = services.store.getState();
       return buildQueryOverlay(model, shown(), {
-        question,
-        answeredQuestion,
+        query,
+        answeredQuery,
         comparison,
         dropped: store.getState().dropped,
       });

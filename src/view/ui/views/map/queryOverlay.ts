@@ -38,18 +38,18 @@ export interface QueryOverlay {
 }
 
 export interface MapQuery {
-  readonly question: SearchQuery;
-  readonly answeredQuestion: SearchQuery;
+  readonly query: SearchQuery;
+  readonly answeredQuery: SearchQuery;
   readonly comparison: SearchComparison | undefined;
   readonly dropped: DroppedMarker | undefined;
 }
 
 /** Where the user dragged the query marker. Undefined once another search has replaced it. */
 export function activeDroppedMarker({
-  question,
+  query,
   dropped,
-}: Pick<MapQuery, "question" | "dropped">): DroppedMarker | undefined {
-  return dropped?.vector === undefined || dropped.vector === question.vector ? dropped : undefined;
+}: Pick<MapQuery, "query" | "dropped">): DroppedMarker | undefined {
+  return dropped?.vector === undefined || dropped.vector === query.vector ? dropped : undefined;
 }
 
 /** The position of an item on the map, in map units. */
@@ -83,7 +83,7 @@ function isMissedByIndex(comparison: SearchComparison, shown: MapReplicaFilter, 
 /** Returns undefined if there is no search to show. */
 export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, asked: MapQuery): QueryOverlay | undefined {
   if (!model.isLaidOut || model.size === 0) return undefined;
-  const { answeredQuestion: question, comparison } = asked;
+  const { answeredQuery: query, comparison } = asked;
   const dropped = activeDroppedMarker(asked);
   // The correct results are embedded by the same model as the query.
   const isNewQuery = comparison?.truth[0]?.item.embedding.model === 2;
@@ -112,10 +112,10 @@ export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, aske
       isOfWords: false,
     };
   }
-  if (question.vector === undefined || comparison === undefined) return undefined;
+  if (query.vector === undefined || comparison === undefined) return undefined;
   const near = comparison.truth.slice(0, HIGHLIGHT_COUNT).flatMap(({ id }) => model.positions.get(id) ?? []);
-  const own = question.itemId === undefined ? undefined : model.positions.get(question.itemId);
-  const exact = model.isOfColours ? model.placeOf(question.vector) : undefined;
+  const own = query.itemId === undefined ? undefined : model.positions.get(query.itemId);
+  const exact = model.isOfColours ? model.placeOf(query.vector) : undefined;
   if (exact === undefined && own === undefined && near.length === 0) return undefined;
   const cross =
     own !== undefined
@@ -126,5 +126,5 @@ export function buildQueryOverlay(model: MapModel, shown: MapReplicaFilter, aske
   // Names would reach across the frames, as if their items were in the other space too.
   const isSplit = model.spaces !== undefined && near.some(isInOtherSpace);
   const lit = near.map((position) => ({ ...litAt(position), isUnlabelled: isSplit && !isInOtherSpace(position) }));
-  return { cross, lit, isOfWords: question.text !== "" };
+  return { cross, lit, isOfWords: query.text !== "" };
 }

@@ -1,4 +1,5 @@
 /** Searches that start on the map: from an item, or from a point between items. */
+import { setQuery } from "../../../controllers/search.ts";
 import type { Point } from "../../../layout/geometry.ts";
 import { formatList } from "../../../store/format.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
@@ -41,9 +42,9 @@ export function searchFromMap({ model, store: chosenIn, services }: MapScene, ch
     state.notify("During a lesson, only the lesson’s clients can search.");
     return;
   }
-  const question = buildQuery(model, chosen);
-  const dropped = chosen.kind === "place" ? { ...chosen.at, vector: question.vector } : undefined;
+  const query = buildQuery(model, chosen);
+  const dropped = chosen.kind === "place" ? { ...chosen.at, vector: query.vector } : undefined;
   chosenIn.setState({ dropped });
-  store.getState().ask(question);
+  setQuery({ store }, query);
   store.setState({ panel: "search" });
 }

@@ -1,9 +1,11 @@
 /** Keeps one search on two replicas up to date. It uses the user's query, or a query of the open lesson. */
+
 import { range } from "d3";
 import { useCallback, useEffect, useMemo } from "react";
 import { present } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { setQuery } from "../../../controllers/search.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import {
@@ -22,7 +24,7 @@ const MAX_EXAMPLES = 32;
 
 export interface ShownSearch extends PairedSearch {
   readonly pair: ReplicaPair;
-  readonly question: SearchQuery;
+  readonly chosenQuery: SearchQuery;
 }
 
 /** Searches for the neighbours of items that are spread over the data set. */
@@ -41,31 +43,31 @@ export async function askForPairedSearch(
   offered: readonly SearchQuery[],
   k: number,
 ): Promise<ShownSearch | undefined> {
-  const queries = offered.flatMap((question) => (question.vector ? { question, vector: question.vector } : []));
+  const queries = offered.flatMap((query) => (query.vector ? { query, vector: query.vector } : []));
   if (queries.length === 0) return undefined;
   const vectors = queries.map(({ vector }) => vector);
   const search = await session.ask("pairedSearch", pair, vectors, k);
-  return { ...search, pair, question: present(queries[search.chosen], "the chosen query").question };
+  return { ...search, pair, chosenQuery: present(queries[search.chosen], "the chosen query").query };
 }
 
 /** In a lesson, the queries come from its script. */
 export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch | undefined> {
   const { store } = useServices();
   const lesson = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.lesson));
-  const question = useView((state) => (lesson === undefined ? state.question : undefined));
+  const query = useView((state) => (lesson === undefined ? state.query : undefined));
   const scripted = useMemo(() => listScriptedSearches({ lesson }), [lesson]);
-  const offered = useMemo(() => (question ? [question] : scripted.map(searchCommandToQuery)), [question, scripted]);
+  const offered = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
   const k = useView(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
-  const query = useCallback(
+  const ask = useCallback(
     (session: ClusterSession) => askForPairedSearch(session, pair, offered, k),
     [pair, offered, k],
   );
-  const result = useRunQuery(query, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
+  const result = useRunQuery(ask, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
   const isRevealed = useView((state) => countVisibleSearches(state) > 0);
-  const chosen = lesson && (isRevealed ? result.answer?.question : EMPTY_QUERY);
+  const chosen = lesson && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);
   useEffect(() => {
-    if (chosen !== undefined) store.getState().ask(chosen);
+    if (chosen !== undefined) setQuery({ store }, chosen);
   }, [store, chosen]);
   return result;
 }

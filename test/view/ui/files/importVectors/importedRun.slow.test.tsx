@@ -6,6 +6,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
+import { openResult } from "../../../../../src/view/controllers/search.ts";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
 import { anUnwrittenItem } from "../../../../support/writePanel.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
@@ -131,7 +132,7 @@ describe("a run with imported vectors", () => {
       frame: frameOf(table.data),
       comparison,
     });
-    act(() => store.getState().setPanel("shop"));
+    act(() => openResult({ store }, undefined));
     expect(await screen.findByRole("article", { name: "größe 0" })).toBeVisible();
     await user.type(screen.getByRole("textbox", { name: "Product" }), "row-41");
     await user.click(await screen.findByRole("button", { name: /row-41/ }));

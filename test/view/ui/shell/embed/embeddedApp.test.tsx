@@ -1,7 +1,9 @@
 // Tests the app as embedded in an iframe.
+
 import { act, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
+import { openSearch } from "../../../../../src/view/controllers/search.ts";
 import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { toEmbedUrl, toFullPageUrl } from "../../../../../src/view/ui/shared/browser/embedUrl.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
@@ -101,7 +103,7 @@ describe("the embedded app", () => {
   it("points to the full app when a panel is requested", async () => {
     const { store } = await renderApp({ frame: aFrame() });
     await screen.findByRole("heading", { level: 2 });
-    store.getState().focusSearch();
+    void openSearch({ store });
     expect(await screen.findByText(/“Open full page” to see it/)).toBeVisible();
     expect(store.getState().sheetOpen).toBe(false);
   });

@@ -28,7 +28,7 @@ function within(store: ViewStore, children: ReactNode) {
   return <AppContext value={services}>{children}</AppContext>;
 }
 
-const question = (label: string): SearchQuery => ({
+const query = (label: string): SearchQuery => ({
   ...EMPTY_QUERY,
   text: label,
   label,
@@ -43,13 +43,13 @@ function compared(at: Micros): SearchComparison {
 describe("announced search results", () => {
   it("belong to the current query and state their time", () => {
     const store = createViewStore();
-    store.setState({ question: question("warm jacket") });
-    const answer = () => store.setState((state) => ({ answeredQuestion: state.question }));
+    store.setState({ query: query("warm jacket") });
+    const answer = () => store.setState((state) => ({ answeredQuery: state.query }));
     answer();
     const { rerender } = render(within(store, <ResultsAnnouncer comparison={compared(seconds(5))} />));
     const region = screen.getByRole("status");
     expect(region).toHaveTextContent("Results for “warm jacket” at 5.000 s: r1 correct.");
-    act(() => store.setState({ question: question("sharp knife") }));
+    act(() => store.setState({ query: query("sharp knife") }));
     expect(region).toBeEmptyDOMElement();
     act(() => {
       answer();
@@ -83,7 +83,7 @@ describe("the live region", () => {
   /** Renders the live region, and waits for it to announce a search result. */
   async function said() {
     const store = createViewStore();
-    store.setState({ question: question("warm jacket") });
+    store.setState({ query: query("warm jacket") });
     const { container } = render(within(store, <LiveRegion />));
     store.setState({ searches: [answered] });
     act(() => vi.advanceTimersByTime(2_000));
@@ -92,8 +92,8 @@ describe("the live region", () => {
   }
 
   it.each([
-    ["the search is closed", { question: EMPTY_QUERY }],
-    ["another question takes its place", { question: question("sharp knife") }],
+    ["the search is closed", { query: EMPTY_QUERY }],
+    ["another query takes its place", { query: query("sharp knife") }],
     ["another run is opened", { runId: 2 }],
   ])("clears immediately when %s", async (_, change) => {
     const { store, container } = await said();

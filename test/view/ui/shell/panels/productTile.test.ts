@@ -1,6 +1,6 @@
 // Tests the text on the Shop tab's placeholder tiles.
 import { describe, expect, it } from "vitest";
-import { formatProductSubtitle, tileText } from "../../../../../src/view/ui/shell/panels/shop/ProductTile.tsx";
+import { formatProductSubtitle, tileText } from "../../../../../src/view/ui/shell/panels/search/result/ProductTile.tsx";
 
 const product = { kind: "product" as const, description: "", category: "", priceCents: 100 };
 const row = { kind: "row" as const, text: "" };

@@ -1,4 +1,5 @@
 // Tests the HNSW settings, the recall report and the search path diagram.
+
 import { act, cleanup, screen, within } from "@testing-library/react";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
@@ -7,6 +8,7 @@ import type { SearchIndexConfig } from "../../../../../src/model/protocol/config
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { DivergentQuery, IndexReport, SearchPath } from "../../../../../src/model/protocol/search/indexReports.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
+import { setQuery } from "../../../../../src/view/controllers/search.ts";
 import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { reportInterval } from "../../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
@@ -151,8 +153,8 @@ describe("a query on which identical replicas disagree", () => {
       "Wren tent",
     ]);
     await app.user.click(questions.getByRole("button", { name: "Wren tent" }));
-    const { question, panel, searchK } = app.store.getState();
-    expect({ label: question.label, panel, searchK }).toEqual({
+    const { query, panel, searchK } = app.store.getState();
+    expect({ label: query.label, panel, searchK }).toEqual({
       label: "similar to Wren tent",
       panel: "search",
       searchK: 10,
@@ -209,9 +211,13 @@ describe("the search path", () => {
     });
     app.session.searchPathNow = path;
     await act(async () =>
-      app.store
-        .getState()
-        .ask({ text: "shoe", label: "shoe", vector: new Float32Array([1]), itemId: undefined, problem: undefined }),
+      setQuery(app, {
+        text: "shoe",
+        label: "shoe",
+        vector: new Float32Array([1]),
+        itemId: undefined,
+        problem: undefined,
+      }),
     );
     await app.user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     const way = within(await screen.findByRole("region", { name: "Search path" }));
@@ -243,9 +249,13 @@ describe("the search path", () => {
     });
     app.session.answers.searchPath = searchPath;
     await act(async () =>
-      app.store
-        .getState()
-        .ask({ text: "shoe", label: "shoe", vector: new Float32Array([1]), itemId: undefined, problem: undefined }),
+      setQuery(app, {
+        text: "shoe",
+        label: "shoe",
+        vector: new Float32Array([1]),
+        itemId: undefined,
+        problem: undefined,
+      }),
     );
     await app.user.click(await screen.findByRole("button", { name: "Ranks and options" }));
     return within(await screen.findByRole("region", { name: "Search path" }));

@@ -8,6 +8,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
+import { setQuery } from "../../../../../src/view/controllers/search.ts";
 import { createTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
@@ -67,7 +68,7 @@ function twoOnTheirWay(): SearchComparison {
 
 const usual = {
   ...{ text: "warm jacket", label: "warm jacket", itemId: undefined },
-  ...{ vector: new Float32Array([1, 0]), problem: undefined, isUsual: true },
+  ...{ vector: new Float32Array([1, 0]), problem: undefined, isExample: true },
 };
 
 const words = () => within(screen.getByRole("region", { name: "What happens" }));
@@ -103,12 +104,12 @@ describe("the search preview", () => {
 
   it("lets typing replace an example query that arrives after focus", async () => {
     const { user, store } = await opened();
-    const example = store.getState().question;
-    act(() => store.getState().ask(EMPTY_QUERY));
-    act(() => store.getState().ask(example));
+    const example = store.getState().query;
+    act(() => setQuery({ store }, EMPTY_QUERY));
+    act(() => setQuery({ store }, example));
     await user.keyboard("tent");
     expect(getPanel().getByRole("textbox")).toHaveValue("tent");
-    await waitFor(() => expect(store.getState().question.text).toBe("tent"));
+    await waitFor(() => expect(store.getState().query.text).toBe("tent"));
   });
 
   it("opens for the client that the story is about, and offers real-time speed", async () => {
@@ -196,10 +197,10 @@ describe("the search preview", () => {
     const vector = present(createTextQuery(frame.config.workload, "teal kayak").vector, "a query");
     const comparison = await run.ask("search", vector, 5);
     const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
-    const watched = { shop: c2, sent: { at: seconds(5) } };
-    act(() => store.setState({ panel: "search", sheetOpen: true, question: usual }));
+    const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
+    act(() => store.setState({ panel: "search", sheetOpen: true, query: usual }));
     expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
-    act(() => store.setState({ watched }));
+    act(() => store.setState({ search }));
     await waitFor(() => expect(getPanel().getByText("at risk")).toBeVisible());
     await run.seek(seconds(9));
     await emit(await run.pull());
@@ -230,7 +231,7 @@ describe("the search preview", () => {
     const { store } = await opened();
     for (const name of ["r1 correct", "r2 2 stale", "r3 correct"])
       expect(getPanel().getByRole("tab", { name })).toBeVisible();
-    act(() => store.setState({ watched: { shop: c2, lesson: { hidesMarks: true } } }));
+    act(() => store.setState({ search: { page: "results" as const, clientId: c2, lesson: { hidesMarks: true } } }));
     for (const name of ["r1", "r2", "r3"]) expect(getPanel().getByRole("tab", { name })).toBeVisible();
     expect(getPanel().queryByText(/Downpour|sees/)).toBeNull();
   });
@@ -263,8 +264,10 @@ describe("the search preview", () => {
       clients: [aClient(c1, r1), aClient(c2, r2, { lastWrite })],
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
-    await act(async () => store.setState({ panel: "search", sheetOpen: true, watched: { shop: c2 } }));
-    await act(async () => store.getState().ask(usual));
+    await act(async () =>
+      store.setState({ panel: "search", sheetOpen: true, search: { page: "results" as const, clientId: c2 } }),
+    );
+    await act(async () => setQuery({ store }, usual));
     const line = await getPanel().findByText("client c2 would wait for r2.");
     expect(line).toBeVisible();
     expect(line.parentElement).toHaveAttribute("aria-live", "polite");
@@ -276,9 +279,9 @@ describe("the search preview", () => {
     const field = getPanel().getByRole("textbox");
     await user.clear(field);
     await user.type(field, "red");
-    act(() => store.getState().ask(usual));
+    act(() => setQuery({ store }, usual));
     expect(field).toHaveValue("red");
-    await waitFor(() => expect(store.getState().question.text).toBe("red"));
+    await waitFor(() => expect(store.getState().query.text).toBe("red"));
   });
 
   it("searches for similar items from a product's page", async () => {
@@ -310,8 +313,10 @@ describe("the search preview", () => {
       clients: [aClient(c1, r1), aClient(c2, r2)],
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
-    await act(async () => store.setState({ panel: "search", sheetOpen: true, watched: { shop: c2 } }));
-    await act(async () => store.getState().ask({ ...store.getState().question, vector: new Float32Array([1, 0]) }));
+    await act(async () =>
+      store.setState({ panel: "search", sheetOpen: true, search: { page: "results" as const, clientId: c2 } }),
+    );
+    await act(async () => setQuery({ store }, { ...store.getState().query, vector: new Float32Array([1, 0]) }));
     expect(await words().findByRole("heading", { name: "No answer for client c2." })).toBeVisible();
     expect(getPanel().getByRole("tab", { name: "r1 correct" })).toBeVisible();
   });

@@ -1,4 +1,5 @@
 // Tests the views that show how replication affects search: the results table, the product page and the embedding map.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../../../src/base/ids.ts";
@@ -11,6 +12,7 @@ import {
   type ReplicaItemState,
 } from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
+import { openResult } from "../../../../../src/view/controllers/search.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { chooseView } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
@@ -226,7 +228,7 @@ describe("the product page", () => {
       asked.items += 1;
       return listed();
     };
-    act(() => app.store.getState().setPanel("shop"));
+    act(() => openResult(app, undefined));
     const panel = within(screen.getByRole("region", { name: "Search panel" }));
     await panel.findByRole("article");
     return { ...app, panel, asked };
@@ -281,7 +283,7 @@ describe("the product page", () => {
     await user.selectOptions(panel.getByRole("combobox", { name: "Preview from" }), "c2 (read policy)");
     expect(panel.getByRole("status")).toHaveTextContent(/^Must wait\.$/);
     expect(panel.getByText(/r2 has not applied c2’s own last write yet, so c2 waits/)).toBeVisible();
-    expect(panel.queryByText("Tin cup", { selector: ".shop-card .strong" })).toBeNull();
+    expect(panel.queryByText("Tin cup", { selector: ".product-card .strong" })).toBeNull();
     // Once r2 has applied that write, it answers, and its answer is wrong.
     const applied = (replica: ReplicaFrame) => ({ ...replica, status: { ...replica.status, appliedTo: lastWrite } });
     await emit({ replicas: healthyTrio.replicas.map(applied) });

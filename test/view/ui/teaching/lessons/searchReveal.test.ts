@@ -34,7 +34,7 @@ it("shows the question's search, none while the client waits, and then its next 
   const first = shownAt(asked, "answered");
   expect(first).toMatchObject({ shop: clientId(3), question: { text: "red shoe for trail running" } });
   expect(shownAt(asked + 1, "said")).toBeUndefined();
-  expect(shownAt(asked + 2, "said")?.shop).toBe(first?.shop);
+  expect(shownAt(asked + 2, "said")?.clientId).toBe(first?.clientId);
 });
 
 it("does not answer a question about a price with the same client's search", async () => {

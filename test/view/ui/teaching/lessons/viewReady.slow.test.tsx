@@ -1,9 +1,9 @@
 // Checks that a lesson waits for the search panel's results before it shows the answer or advances.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
-import { setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
-import { openSearch } from "../../../../../src/view/controllers/storefront.ts";
+import { openSearch, setTextQuery } from "../../../../../src/view/controllers/search.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { goToNextLessonStep } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";

@@ -126,7 +126,7 @@ const withSearchPanel = {
   ...inShop("answered", twoRounds),
   presents: true,
   sheetOpen: true,
-  watched: { shop: clientId(3), lesson: { hidesMarks: true } },
+  search: { page: "results" as const, clientId: clientId(3), lesson: { hidesMarks: true } },
 };
 
 it("keeps the premise and the question on the projector and the phones during the second vote", () => {

@@ -1,4 +1,5 @@
 // Watches the drill's runs in a real session, and compares the judge's wrong answer with what the search panel gets.
+
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
@@ -11,8 +12,9 @@ import { showDrill } from "../../../../../src/view/controllers/drillNavigation.t
 import { seekTo } from "../../../../../src/view/controllers/seek.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
 import { selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
+import { markResults } from "../../../../../src/view/store/search/markedResults.ts";
 import { isPreviewShown } from "../../../../../src/view/store/search/searchPanel.ts";
-import { buildStorefrontResults } from "../../../../../src/view/store/search/storefrontResults.ts";
+import { INITIAL_SEARCH } from "../../../../../src/view/store/search/searchState.ts";
 import { watchCell } from "../../../../../src/view/ui/views/drill/watchTrial.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
@@ -74,12 +76,12 @@ it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
   expect(result.moments).toContainEqual({ at: wrong.at, label: "Next: a wrong answer" });
   await Promise.all([waitForPreview(page), seekTo(page, wrong.at)]);
   const state = store.getState();
-  const comparison = await session.ask("search", present(state.question.vector, "a query"), 5);
+  const comparison = await session.ask("search", present(state.query.vector, "a query"), 5);
   const answer = present(
-    comparison.answers.find(({ replicaId }) => replicaId === state.watched?.server),
+    comparison.answers.find(({ replicaId }) => replicaId === state.search.replicaId),
     "an answer",
   );
-  const product = buildStorefrontResults(comparison, answer).products.find(({ item }) => item.id === wrong.itemId);
+  const product = markResults(comparison, answer).products.find(({ item }) => item.id === wrong.itemId);
   expect(product?.mark).toBe(MARKS[wrong.flaw]);
   expect(withDrillResult({ sentence: "", reason: "" }, { ...state, comparison })).toMatchObject({
     sentence: `${wrong.member} gives a wrong answer.`,
@@ -100,7 +102,8 @@ it("stops a playing run once, and closes the panel on the way back", async () =>
   expect(result.headline).toBe("Searches stay wrong.");
   expect(result.moments.map(({ label }) => label)).toContain("Next: clients stop writing");
   await showDrill(page);
-  expect(store.getState()).toMatchObject({ sheetOpen: false, watched: undefined, question: { vector: undefined } });
+  expect(store.getState()).toMatchObject({ sheetOpen: false, query: { vector: undefined } });
+  expect(store.getState().search).toEqual(INITIAL_SEARCH);
 });
 
 it("stops during the isolation if only isolated clients get wrong answers", async () => {

@@ -8,7 +8,8 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../../src/data/classroom/phoneSearches.ts";
-import { createTextQuery, setTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
+import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search.ts";
+import { createTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
 import { getStopTime } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
@@ -81,7 +82,7 @@ it("draws the path, the links and the results of each replica's own search", asy
         { seed, cluster: { leader: "r1", searchIndex: { ...WEAK, m, ef } }, ...(isStale && STALE) },
         text,
       );
-      const vector = present(page.store.getState().question.vector, "the query");
+      const vector = present(page.store.getState().query.vector, "the query");
       const { answers, truth } = await page.session.ask("search", vector, 5);
       for (const { replicaId, neighbours } of answers.slice(0, 2)) {
         const side = await findSide(`r${replicaId}`);
@@ -177,10 +178,10 @@ describe("in free play", () => {
     });
     await open(page, reembed(30), "tent");
     expect(await findSide("r1")).toHaveTextContent("Items with the other model’s embeddings cannot be found.");
-    page.store.getState().ask(EMPTY_QUERY);
+    setQuery(page, EMPTY_QUERY);
     await open(page, reembed(200));
     const side = await findSide("r1");
-    const { label } = page.store.getState().question;
+    const { label } = page.store.getState().query;
     expect(side).toHaveTextContent(`r1 finds 5 of the 5 best matchesTop result: ${label.replace("similar to ", "")}`);
     await userEvent.click(screen.getByRole("button", { name: "Look for a difference" }));
     await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/^r1 and r2 return the same items/));
@@ -244,12 +245,12 @@ it("shows only the graphs and starts until a lesson's question is answered", asy
   const side = await findSide("r2");
   expect([...side.querySelectorAll("[data-item]")].map((mark) => mark.getAttribute("data-shape"))).toEqual(["start"]);
   expect(document.body).not.toHaveTextContent(/finds|missed|dead end|returned/);
-  expect(page.store.getState().question.vector).toBeUndefined();
+  expect(page.store.getState().query.vector).toBeUndefined();
   expect(side.querySelector(".target-graph")?.getAttribute("d")?.match(/M/g)?.length).toBeGreaterThan(240);
   reveal();
   expect(side.querySelector(".target-graph")).toBeNull();
   expect(side).toHaveTextContent("r2 finds 0 of the 5 best matches");
-  expect(page.store.getState().question.text).toBe("wireless music");
+  expect(page.store.getState().query.text).toBe("wireless music");
 });
 
 it("highlights the replica that a lesson's answer names, but only after the reveal", async () => {

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
 import { clientIds } from "../../../../../base/ids.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { selectSearchingClient, withSearchSource } from "../../../../store/search/searchPanel.ts";
+import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
@@ -12,7 +13,7 @@ export function ClientField(): ReactNode {
   const client = useView(selectSearchingClient);
   if (client === undefined) return null;
   const choose = (name: string): void =>
-    store.setState((state) => withSearchSource(state, { shop: clients.find((one) => shownName(one) === name) }));
+    updateSearch({ store }, { clientId: clients.find((one) => shownName(one) === name), replicaId: undefined });
   return (
     <SelectField
       label="Searching client"

@@ -26,7 +26,7 @@ export function FollowedRanks(): ReactNode {
   const hasDroppedOut = comparison?.answers.some(
     ({ alive, neighbours }) => alive && neighbours.every((one) => one.id !== id),
   );
-  const query = useView(({ answeredQuestion }) => (hasDroppedOut ? answeredQuestion.vector : undefined));
+  const query = useView(({ answeredQuery }) => (hasDroppedOut ? answeredQuery.vector : undefined));
   const { answer: longer } = useRunQuery(
     useCallback(async (session: ClusterSession) => query && session.ask("search", query, MAX_SEARCH_K), [query]),
     { intervalMs: POLL_INTERVAL_MS },

@@ -27,7 +27,7 @@ const LOADING: PathState = { kind: "loading" };
 /** Fetches the query's path through a replica's index. The previous path stays visible while loading. */
 function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison): PathState {
   const { session } = useServices();
-  const vector = useView((state) => state.answeredQuestion.vector);
+  const vector = useView((state) => state.answeredQuery.vector);
   const [asked, setAsked] = useState<{ readonly of: ReplicaId; readonly answer: PathState }>();
   useEffect(() => {
     let isOver = false;

@@ -18,7 +18,7 @@ import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
  */
 export function PairOffer({ comparison }: { readonly comparison: SearchComparison }): ReactNode {
   const { store } = useServices();
-  const subject = useView(useShallow(({ question, runId, shard }) => [question.vector, runId, shard]));
+  const subject = useView(useShallow(({ query, runId, shard }) => [query.vector, runId, shard]));
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const [last, setLast] = useState<{
     readonly comparison: SearchComparison;

@@ -1,13 +1,15 @@
 /** The search panel's second page: every replica's ranks in one table, the client, and the path through an index. */
+
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
 import type { UserSearch } from "../../../../../model/protocol/requests/receipt.ts";
+import { openResult, showSearch } from "../../../../controllers/search.ts";
 import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
 import { describeReadPath } from "../../../../store/search/readPrediction.ts";
-import { selectSearchingClient, withSearchSource } from "../../../../store/search/searchPanel.ts";
+import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { Section } from "../../../shared/controls/Section.tsx";
@@ -15,10 +17,10 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
 import { ClientField } from "./ClientField.tsx";
 import { PairOffer } from "./PairOffer.tsx";
+import { RankTable } from "./RankTable.tsx";
 import { SourceLine } from "./ResultRow.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
 import { SearchControls } from "./SearchControls.tsx";
-import { SearchResults } from "./SearchResults.tsx";
 import "./rankTable.css";
 
 const HnswSearchPath = lazyComponent("The search path", () => import("./HnswSearchPath.tsx"));
@@ -29,10 +31,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
   const policy = useAnsweringReplica(useView(selectSearchingClient));
   if (policy === undefined) return null;
   const show = ({ clientId, askedAt }: UserSearch): void =>
-    store.setState((state) => ({
-      ...withSearchSource(state, { shop: clientId, sent: { at: askedAt, isEarlier: true } }),
-      showsRanks: false,
-    }));
+    showSearch({ store }, { clientId, sent: { clientId, at: askedAt, label: "" } });
   return (
     <Section title="Client">
       <ClientField />
@@ -56,7 +55,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
 
 export default function RanksAndOptions(): ReactNode {
   const comparison = useView((state) => state.comparison);
-  const setPanel = useView((state) => state.setPanel);
+  const services = useServices();
   const config = useView((state) => state.config);
   if (comparison === undefined || config === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
   return (
@@ -65,12 +64,12 @@ export default function RanksAndOptions(): ReactNode {
         <SourceLine label="Preview:">each replica’s own data.</SourceLine>
         <ResultsAnnouncer comparison={comparison} />
         <SearchControls />
-        <SearchResults comparison={comparison} similarity={describeSimilarityMetric(config.workload)} />
+        <RankTable comparison={comparison} similarity={describeSimilarityMetric(config.workload)} />
         <PairOffer comparison={comparison} />
       </div>
       <ClientSection cluster={config.cluster} />
       {config.cluster.searchIndex === undefined ? null : <HnswSearchPath comparison={comparison} />}
-      <LinkButton isTarget onPress={() => setPanel("shop")}>
+      <LinkButton isTarget onPress={() => openResult(services, undefined)}>
         Product page and search counts
       </LinkButton>
     </div>

@@ -5,7 +5,7 @@ import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { type AnswerVerdict, judgeAnswer } from "../../../../narration/search/searchSourceText.ts";
-import { buildStorefrontResults } from "../../../../store/search/storefrontResults.ts";
+import { markResults } from "../../../../store/search/markedResults.ts";
 import { moveFocus } from "../../../shared/controls/moveFocus.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { useIsAtRisk } from "./useIsAtRisk.ts";
@@ -33,7 +33,7 @@ function Verdict({ words, tone }: AnswerVerdict): ReactNode {
 export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, onChoose }: ReplicaTabsProps): ReactNode {
   const isAtRisk = useIsAtRisk();
   const answers = useMemo(
-    () => comparison.answers.map((answer) => ({ ...answer, ...buildStorefrontResults(comparison, answer) })),
+    () => comparison.answers.map((answer) => ({ ...answer, ...markResults(comparison, answer) })),
     [comparison],
   );
   const tabs = answers.map(({ replicaId, alive, products }) => ({

@@ -13,6 +13,8 @@ interface ResultRowProps {
   /** True for a product that the answer should have had. */
   readonly isAbsent?: boolean;
   readonly isWrong?: boolean;
+  /** The similarity to the query. */
+  readonly score?: number | undefined;
   /** A price or a tag at the end of the row. */
   readonly value?: ReactNode;
   /** A line below the name that says what is wrong. */

@@ -20,26 +20,26 @@ function formatAnnouncement(label: string, comparison: SearchComparison): string
 }
 
 interface Announcement {
-  readonly question: SearchQuery;
+  readonly query: SearchQuery;
   readonly branch: number;
   readonly text: string;
 }
 
 export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchComparison }) {
-  const question = useView((state) => state.question);
-  const isAnswered = useView((state) => state.answeredQuestion.vector === state.question.vector);
+  const query = useView((state) => state.query);
+  const isAnswered = useView((state) => state.answeredQuery.vector === state.query.vector);
   const branch = useView((state) => state.travelled.branch);
   const [said, setSaid] = useState<Announcement>();
   /** The last query announced. */
   const told = useRef<SearchQuery>(undefined);
   useEffect(() => {
-    if (told.current === question || !isAnswered) return;
-    told.current = question;
-    setSaid({ question, branch, text: formatAnnouncement(question.label, comparison) });
-  }, [question, isAnswered, branch, comparison]);
+    if (told.current === query || !isAnswered) return;
+    told.current = query;
+    setSaid({ query, branch, text: formatAnnouncement(query.label, comparison) });
+  }, [query, isAnswered, branch, comparison]);
   return (
     <p className="only-read" role="status">
-      {said?.question === question && said.branch === branch ? said.text : ""}
+      {said?.query === query && said.branch === branch ? said.text : ""}
     </p>
   );
 }

@@ -1,6 +1,8 @@
 /** The bottom of the search panel, which opens the options and sends the query as a real request. */
+
 import type { ReactNode } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
@@ -18,19 +20,19 @@ interface SearchFooterProps {
 
 export function SearchFooter({ formId, onSend }: SearchFooterProps): ReactNode {
   const { store } = useServices();
-  const question = useView((state) => state.question);
-  const showsRanks = useView((state) => state.showsRanks && !areResultMarksHidden(state));
+  const query = useView((state) => state.query);
+  const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
   const isOfShards = useView(isShardOverview);
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
   const presents = useView((state) => state.presents);
   // With shards, typed text becomes the query only when its form is submitted, which also sends it.
   const submitsForm = !isImportedDataset(useView(selectDataset)) && isOfShards;
-  if ((isTaught && presents && !showsRanks) || (question.vector === undefined && !isOfShards)) return null;
-  const canSend = (!isTaught || showsRanks || isOfShards) && (submitsForm || question.vector !== undefined);
+  if ((isTaught && presents && !showsRanks) || (query.vector === undefined && !isOfShards)) return null;
+  const canSend = (!isTaught || showsRanks || isOfShards) && (submitsForm || query.vector !== undefined);
   return (
     <div className="search-footer row wrap apart line-above">
-      <LinkButton isTarget onPress={() => store.setState({ showsRanks: !showsRanks })}>
+      <LinkButton isTarget onPress={() => updateSearch({ store }, { page: showsRanks ? "results" : "options" })}>
         {showsRanks ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
       </LinkButton>
       <SendToPhonesButton />

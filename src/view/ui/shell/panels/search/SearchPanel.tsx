@@ -3,14 +3,9 @@
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { getExampleQueries, selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
-import { sendSearch } from "../../../../controllers/sendSearch.ts";
-import {
-  areResultMarksHidden,
-  areResultsWithheld,
-  selectPanel,
-  selectSentSearch,
-} from "../../../../store/search/searchPanel.ts";
+import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search.ts";
+import { getExampleQueries, selectDataset } from "../../../../controllers/searchQueries.ts";
+import { areResultMarksHidden, areResultsWithheld, selectSentSearch } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { EMPTY_QUERY } from "../../../../store/uiState.ts";
 import { takeBufferedTyping } from "../../../shared/actions/typeAheadBuffer.ts";
@@ -29,7 +24,7 @@ import "./searchPanel.css";
 
 const RanksAndOptions = lazyComponent("The table of ranks", () => import("./RanksAndOptions.tsx"));
 const ShardSearch = lazyComponent("The search across shards", () => import("./ShardSearch.tsx"));
-const ShopPanel = lazyComponent("The product page", () => import("../shop/ShopPanel.tsx"));
+const ResultPage = lazyComponent("The product page", () => import("./result/ResultPage.tsx"));
 
 function Suggestions(): ReactNode {
   const services = useServices();
@@ -51,9 +46,9 @@ function Suggestions(): ReactNode {
 
 function Results(): ReactNode {
   const isOfShards = useView(isShardOverview);
-  const { vector, problem } = useView((state) => state.question);
+  const { vector, problem } = useView((state) => state.query);
   const isAnswered = useView((state) => state.comparison !== undefined);
-  const showsRanks = useView((state) => state.showsRanks && !areResultMarksHidden(state));
+  const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
   const sent = useView(selectSentSearch);
   const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
   if (isOfShards) return <ShardSearch />;
@@ -71,29 +66,29 @@ function Results(): ReactNode {
 /** Names the item that is the query, because the field for imported vectors only finds items. */
 function ItemQuery(): ReactNode {
   const label = useView((state) =>
-    isImportedDataset(selectDataset(state)) ? (state.comparison ? state.answeredQuestion : state.question).label : "",
+    isImportedDataset(selectDataset(state)) ? (state.comparison ? state.answeredQuery : state.query).label : "",
   );
-  const ask = useView((state) => state.ask);
+  const services = useServices();
   if (label === "") return null;
   return (
     <p className="row apart strong breaks">
       <span>{label}</span>
-      <IconButton name="Try another search" Icon={X} onClick={() => ask(EMPTY_QUERY)} />
+      <IconButton name="Try another search" Icon={X} onClick={() => setQuery(services, EMPTY_QUERY)} />
     </p>
   );
 }
 
 function ProductPage(): ReactNode {
-  const setPanel = useView((state) => state.setPanel);
+  const services = useServices();
   return (
     <>
       <div className="search-head row">
-        <Button kind="quiet" onClick={() => setPanel("search")}>
+        <Button kind="quiet" onClick={() => showSearch(services)}>
           <ArrowLeft size="1em" aria-hidden="true" />
           Back to the results
         </Button>
       </div>
-      <ShopPanel />
+      <ResultPage />
     </>
   );
 }
@@ -122,7 +117,7 @@ function QueryPage(): ReactNode {
   const field = useRef<SearchFieldHandle>(null);
   const send = async (): Promise<void> => {
     await field.current?.flush();
-    await sendSearch(services, store.getState().question);
+    await sendSearch(services);
   };
   const wanted = useView((state) => state.searchFocus);
   const isOfShards = useView(isShardOverview);
@@ -142,13 +137,13 @@ function QueryPage(): ReactNode {
 
 export default function SearchPanel(): ReactNode {
   const isWithheld = useView(areResultsWithheld);
-  const isProduct = useView((state) => selectPanel(state) === "shop" && !areResultMarksHidden(state));
+  const isProduct = useView((state) => state.search.page === "item" && !areResultMarksHidden(state));
   const page = useView((state) =>
-    [isWithheld, isProduct, state.showsRanks, selectSentSearch(state) === undefined].join(),
+    [isWithheld, isProduct, state.search.page, selectSentSearch(state) === undefined].join(),
   );
   const body = useRef<HTMLDivElement>(null);
   const focused = useRef<Element>(undefined);
-  useRootAttribute("customer", "");
+  useRootAttribute("search", "");
   // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts at its top, and may remove the focused control
   useEffect(() => {
     if (body.current === null) return;

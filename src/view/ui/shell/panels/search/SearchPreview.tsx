@@ -1,18 +1,19 @@
 /** What a client would get now, or what one replica holds. The observer answers, so the run is unaffected. */
+
 import { type ReactNode, useId } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import { selectAnsweringReplica } from "../../../../controllers/storefront.ts";
+import { openResult, updateSearch } from "../../../../controllers/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
+import type { PreviewContext } from "../../../../narration/search/previewStories.ts";
 import { formatProductValue, getProductNote } from "../../../../narration/search/productNotes.ts";
 import { describePreview } from "../../../../narration/search/searchSourceText.ts";
-import type { StorefrontContext } from "../../../../narration/search/storefrontStories.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
+import type { MarkedResult } from "../../../../store/search/markedResults.ts";
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
-import type { StorefrontProduct } from "../../../../store/search/storefrontResults.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
-import { canPreviewClient, useCustomer } from "../../../shared/hooks/useCustomer.ts";
+import { canPreviewClient, useSearchPreview } from "../../../shared/hooks/useSearchPreview.ts";
 import { useReportViewReady } from "../../../shared/hooks/useViewReady.ts";
 import { AwaitedWrite } from "./AwaitedWrite.tsx";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
@@ -21,7 +22,7 @@ import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
 import { useIsAtRisk } from "./useIsAtRisk.ts";
 
 interface ProductProps {
-  readonly product: StorefrontProduct;
+  readonly product: MarkedResult;
   readonly hidesMarks: boolean;
   readonly isAtRisk: boolean;
 }
@@ -32,7 +33,7 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
-  const open = (): void => store.setState({ panel: "shop", shopItem: item });
+  const open = (): void => openResult({ store }, item);
   const write = awaited && <AwaitedWrite version={awaited} />;
   const current = now === undefined ? "" : formatProductValue(now);
   if (mark === "outdated" && price !== "" && current !== "" && current !== price) {
@@ -56,24 +57,26 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
 }
 
 /** A placeholder for the product that a lesson asks about, unless the list already has a row for it. */
-function MissingLessonProduct({ products }: { readonly products: readonly StorefrontProduct[] }): ReactNode {
-  const sought = useView(({ watched }) => watched?.sought);
+function MissingLessonProduct({ products }: { readonly products: readonly MarkedResult[] }): ReactNode {
+  const sought = useView(({ search }) => search.sought);
   if (sought === undefined || products.some(({ item }) => item.id === sought.id)) return null;
   const note = <span className="flagged">{sought.note}</span>;
   return <ResultRow id={sought.id} name={sought.payload.name} payload={sought.payload} isAbsent isWrong note={note} />;
 }
 
 interface ProductsProps {
-  readonly preview: StorefrontContext;
+  readonly preview: PreviewContext;
   /** Why the read policy gives the client no answer. */
   readonly reason: string | undefined;
   readonly hidesMarks: boolean;
 }
 
-function Products({ preview: { answer, server, isInstead }, reason, hidesMarks }: ProductsProps): ReactNode {
+function Products({ preview: { answer, replicaId, isReplicaChosen }, reason, hidesMarks }: ProductsProps): ReactNode {
   const isAtRisk = useIsAtRisk();
   if (answer === undefined)
-    return <NoResults>{isInstead && server !== undefined ? `${shownName(server)} is down.` : reason}</NoResults>;
+    return (
+      <NoResults>{isReplicaChosen && replicaId !== undefined ? `${shownName(replicaId)} is down.` : reason}</NoResults>
+    );
   const products = answer.products.filter(({ isShown }) => isShown || !hidesMarks);
   if (products.length === 0) return <NoResults>Nothing found.</NoResults>;
   return (
@@ -88,18 +91,18 @@ function Products({ preview: { answer, server, isInstead }, reason, hidesMarks }
 
 export function SearchPreview(): ReactNode {
   const services = useServices();
-  const preview = useCustomer();
+  const preview = useSearchPreview();
   const comparison = useView((state) => state.comparison);
   const hidesMarks = useView(areResultMarksHidden);
   const hasClient = useView(canPreviewClient);
-  const policy = useAnsweringReplica(preview?.shop);
+  const policy = useAnsweringReplica(preview?.clientId);
   const panelId = useId();
   useReportViewReady(preview !== undefined);
   if (preview === undefined || comparison === undefined) return <SourceLine label="Preview:">searching…</SourceLine>;
-  const { shop, server, isInstead, answer, merged } = preview;
-  const chosen = isInstead || (answer !== undefined && merged === undefined) ? server : undefined;
-  const choose = (replicaId: ReplicaId | undefined): void => {
-    if (replicaId !== chosen) selectAnsweringReplica(services, replicaId);
+  const { clientId, replicaId, isReplicaChosen, answer, mergedCount } = preview;
+  const chosen = isReplicaChosen || (answer !== undefined && mergedCount === undefined) ? replicaId : undefined;
+  const choose = (next: ReplicaId | undefined): void => {
+    if (next !== chosen) updateSearch(services, { replicaId: next });
   };
   const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
   return (
@@ -115,7 +118,7 @@ export function SearchPreview(): ReactNode {
         <div aria-live="polite">
           <SourceLine label="Preview:">
             {describePreview(preview)}{" "}
-            {isInstead && hasClient ? (
+            {isReplicaChosen && hasClient ? (
               <LinkButton
                 onPress={() => {
                   // This button disappears, and would take the focus with it.
@@ -123,7 +126,7 @@ export function SearchPreview(): ReactNode {
                   choose(undefined);
                 }}
               >
-                View as {formatClientName(shop)}
+                View as {formatClientName(clientId)}
               </LinkButton>
             ) : null}
           </SourceLine>

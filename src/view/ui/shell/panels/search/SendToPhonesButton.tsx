@@ -23,7 +23,7 @@ export function SendToPhonesButton() {
   const { store } = useServices();
   if (!useView(canSendToPhones)) return null;
   const send = () => {
-    updateClassSession(store, () => ({ sentSearch: store.getState().question.label, toldIn: undefined }));
+    updateClassSession(store, () => ({ sentSearch: store.getState().query.label, toldIn: undefined }));
     // Make space for the tally of the phones' results.
     store.getState().closePanel();
   };

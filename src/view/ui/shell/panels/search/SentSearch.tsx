@@ -1,10 +1,11 @@
 /** The outcome of a search that a client really sent. Unlike a preview, its results never change once they have arrived. */
+
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { initialItemPayload } from "../../../../../data/itemNames.ts";
 import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
-import { selectAnsweringReplica } from "../../../../controllers/storefront.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,
@@ -48,17 +49,16 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
   const { neighbours, missing, askedAt, outcome } = search;
   const hasController = useView(selectHasController);
   const isHeld = useView(({ playing }) => !playing && outcome === "pending");
-  const isEarlier = useView(({ watched }) => watched?.sent?.isEarlier === true);
   const { perform: play } = useAction("playPause");
   return (
     <>
       <div role="status">
         <SourceLine label={`${outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(askedAt)}:`}>
-          {describeSearchOutcome(search)} {isEarlier ? "Its query may differ from the one above." : ""}
+          {describeSearchOutcome(search)}
         </SourceLine>
       </div>
       <p className="row wrap apart">
-        <LinkButton isTarget onPress={() => selectAnsweringReplica(services, undefined)}>
+        <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
           Back to the preview
         </LinkButton>
         {isHeld ? (

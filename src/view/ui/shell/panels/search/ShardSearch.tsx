@@ -4,6 +4,7 @@ import { Fragment, type ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
+import { showSearch } from "../../../../controllers/search.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
@@ -20,8 +21,8 @@ import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
 import { selectUserSearch, useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
 import { useSearchOnQueryChange } from "../../../views/cluster/shards/useSearchOnQueryChange.ts";
 import { useThrottledSearchResult } from "../../../views/cluster/shards/useThrottledSearchResult.ts";
-import ShardShop from "../shop/ShardShop.tsx";
 import { ClientField } from "./ClientField.tsx";
+import RecentShardSearches from "./RecentShardSearches.tsx";
 import { ResultRow, SourceLine } from "./ResultRow.tsx";
 import { RoutingField } from "./RoutingField.tsx";
 
@@ -79,14 +80,14 @@ function Products({ answer }: { readonly answer: MergedAnswer }): ReactNode {
 
 function Answer(): ReactNode {
   const own = useView(selectUserSearch);
-  const isOwn = useView(({ question }) => own?.label === question.label);
+  const isOwn = useView(({ query }) => own?.label === query.label);
   const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
   const source =
     answer === undefined ? (
       own && (
         <SourceLine label={`Sent at ${formatClock(own.at)}:`}>
-          {shownName(own.client)} is waiting for {asked}.
+          {shownName(own.clientId)} is waiting for {asked}.
         </SourceLine>
       )
     ) : (
@@ -120,24 +121,24 @@ function Answer(): ReactNode {
 
 function Options(): ReactNode {
   const { store } = useServices();
-  const hasOwn = useView((state) => state.storeSearch !== undefined);
+  const hasOwn = useView((state) => state.search.sent !== undefined);
   return (
     <div className="rows gap-3 one-column pad-y-2">
       <ClientField />
       <RoutingField />
       <NprobeControl />
       {hasOwn ? (
-        <LinkButton onPress={() => store.setState({ storeSearch: undefined, showsRanks: false })}>
+        <LinkButton onPress={() => showSearch({ store }, { sent: undefined })}>
           Show the clients’ searches again
         </LinkButton>
       ) : null}
-      <ShardShop />
+      <RecentShardSearches />
     </div>
   );
 }
 
 export default function ShardSearch(): ReactNode {
-  const showsOptions = useView((state) => state.showsRanks);
+  const showsOptions = useView((state) => state.search.page === "options");
   useThrottledSearchResult();
   useSearchOnQueryChange("panel");
   return showsOptions ? <Options /> : <Answer />;

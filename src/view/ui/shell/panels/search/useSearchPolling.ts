@@ -21,18 +21,18 @@ function pollSearch(services: AppServices, vector: Float32Array): () => void {
       return config === undefined ? undefined : session.ask("search", vector, searchK ?? config.workload.k);
     },
     onAnswer: (comparison) => {
-      const { question } = store.getState();
-      if (question.vector !== vector) return;
+      const { query } = store.getState();
+      if (query.vector !== vector) return;
       // A query can fail temporarily, for example while the worker cannot download its script.
-      const hasRecovered = question.problem?.startsWith(PROBLEM_PREFIX) === true;
-      const answeredQuestion = hasRecovered ? { ...question, problem: undefined } : question;
-      store.setState({ comparison, answeredQuestion, question: answeredQuestion });
+      const hasRecovered = query.problem?.startsWith(PROBLEM_PREFIX) === true;
+      const answeredQuery = hasRecovered ? { ...query, problem: undefined } : query;
+      store.setState({ comparison, answeredQuery, query: answeredQuery });
     },
     onProblem: (error) => {
       const problem = `${PROBLEM_PREFIX}${errorMessage(error)}`;
-      store.setState(({ question, answeredQuestion, comparison }) => ({
-        question: { ...question, problem },
-        comparison: answeredQuestion.vector === vector ? comparison : undefined,
+      store.setState(({ query, answeredQuery, comparison }) => ({
+        query: { ...query, problem },
+        comparison: answeredQuery.vector === vector ? comparison : undefined,
       }));
     },
   });
@@ -41,7 +41,7 @@ function pollSearch(services: AppServices, vector: Float32Array): () => void {
 /** Polls only while the results are visible. Call it once, at the top of the page. */
 export function useSearchPolling(): void {
   const services = useServices();
-  const vector = useView((state) => state.question.vector);
+  const vector = useView((state) => state.query.vector);
   const runId = useView((state) => state.runId);
   const preview = useView((state) => state.preview);
   const searchK = useView((state) => state.searchK);

@@ -9,6 +9,7 @@ import type {
   ReplicaIndexReport,
 } from "../../../../../model/protocol/search/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { openSearch, setQuery, showSearch } from "../../../../controllers/search.ts";
 import { createVectorQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
@@ -99,12 +100,11 @@ function Agreement({ report }: { readonly report: IndexReport }) {
   const sentence = describeAgreement(report);
   if (converged === undefined || converged.differing.length === 0) return <p className="note">{sentence}</p>;
   const ask = ({ id, payload, vector }: DivergentQuery, byKey: boolean) => {
-    const { ask: put, focusSearch, setPanel } = store.getState();
     store.setState({ searchK: k });
-    put(createVectorQuery({ id, payload, values: vector }));
+    setQuery({ store }, createVectorQuery({ id, payload, values: vector }));
     // The search field gets the focus only after a key press. After a click, a phone would open its keyboard.
-    if (byKey) focusSearch();
-    else setPanel("search");
+    if (byKey) void openSearch({ store });
+    else showSearch({ store });
   };
   return (
     <details>

@@ -14,14 +14,14 @@ import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Names the client or query, and the outcome. */
 export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
-  const own = useView((state) => state.storeSearch);
+  const own = useView((state) => state.search.sent);
   const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
   const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
   // The rows already show which shards did not reply.
   const isPartial = mark === ", ";
-  const isOwn = own?.client === answer.client && own.at === answer.askedAt;
+  const isOwn = own?.clientId === answer.client && own.at === answer.askedAt;
   return (
     <>
       {isOwn ? (

@@ -12,7 +12,7 @@ import { StoryLayout, WhatNextLink } from "../storyPanel/StoryPanel.tsx";
 
 /** The story of the user's search, while the search panel shows its answer. */
 function selectSearchStory(state: ViewState): Story | undefined {
-  const answer = isSearchOpen(state) && isShardOverview(state) ? state.storeSearch?.answer : undefined;
+  const answer = isSearchOpen(state) && isShardOverview(state) ? state.search.sent?.answer : undefined;
   return answer !== undefined && answer.endedAt <= state.virtualNow ? narrateSilentShards(answer) : undefined;
 }
 

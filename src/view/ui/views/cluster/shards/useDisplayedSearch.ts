@@ -2,9 +2,10 @@
 
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen } from "../../../../store/lessons/lessonProgress.ts";
-import type { ShardedSearchState } from "../../../../store/uiState.ts";
+import type { SentSearchState } from "../../../../store/search/searchState.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
@@ -14,8 +15,8 @@ export function findLatestSearch(answers: readonly MergedAnswer[] | undefined): 
 }
 
 /** The user's search, unless the playhead is before it. */
-export function selectUserSearch({ storeSearch, virtualNow }: ViewState): ShardedSearchState | undefined {
-  return storeSearch !== undefined && virtualNow >= storeSearch.at ? storeSearch : undefined;
+export function selectUserSearch({ search: { sent }, virtualNow }: ViewState): SentSearchState | undefined {
+  return sent !== undefined && virtualNow >= sent.at ? sent : undefined;
 }
 
 /** Returns undefined until the chosen search has completed. */
@@ -28,15 +29,11 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const commanded = useView((state) => state.sharded?.lastCommanded);
   const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
   const found =
-    own && [commanded, ...(answers ?? [])].find((one) => one?.client === own.client && one.askedAt === own.at);
+    own && [commanded, ...(answers ?? [])].find((one) => one?.client === own.clientId && one.askedAt === own.at);
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
-    if (found === undefined) return;
-    store.setState(({ storeSearch }) =>
-      storeSearch === undefined || storeSearch.answer !== undefined
-        ? {}
-        : { storeSearch: { ...storeSearch, answer: found } },
-    );
+    const { sent } = store.getState().search;
+    if (found && sent && sent.answer === undefined) updateSearch({ store }, { sent: { ...sent, answer: found } });
   }, [store, found]);
   // Hide the result while the playhead is before the end of the search.
   if (own !== undefined) {

@@ -6,7 +6,7 @@ import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
 import { findRecentConflict } from "../../../../narration/leaderless/conflictText.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
-import { useCustomer } from "../../../shared/hooks/useCustomer.ts";
+import { useSearchPreview } from "../../../shared/hooks/useSearchPreview.ts";
 import { getAnswerPins, placePins } from "../../../teaching/lessons/replicaPins.ts";
 import { placeConflictTag } from "./conflictTagPlacement.ts";
 import { computeTagStyle } from "./tagStyle.ts";
@@ -22,21 +22,21 @@ interface AnswerBadgeProps {
 
 /** Hidden from screen readers, because the search panel names the same replica. */
 export default function AnswerBadge({ layout, getLinkLabels }: AnswerBadgeProps): ReactElement | null {
-  const customer = useCustomer();
+  const preview = useSearchPreview();
   const progress = useView(selectLessonProgress);
   const linkLabels = useView(getLinkLabels);
   const conflict = useView(findRecentConflict);
-  const server = customer?.answer === undefined || customer.isInstead ? undefined : customer.server;
+  const replicaId = preview?.answer === undefined || preview.isReplicaChosen ? undefined : preview.replicaId;
   const box = useMemo(() => {
-    if (server === undefined) return undefined;
+    if (replicaId === undefined) return undefined;
     const pins = progress ? placePins(layout, getAnswerPins(progress)) : [];
-    return placeAnswerBadge(layout, server, [
+    return placeAnswerBadge(layout, replicaId, [
       ...(linkLabels ?? []),
       ...pins.map(({ room }) => room),
       placeConflictTag(layout, conflict),
     ]);
-  }, [layout, server, progress, linkLabels, conflict]);
-  const replica = layout.replicas.find(({ replicaId }) => replicaId === server);
+  }, [layout, replicaId, progress, linkLabels, conflict]);
+  const replica = layout.replicas.find((one) => one.replicaId === replicaId);
   if (box === undefined || replica === undefined) return null;
   const corner = movePoint(box, direction(centreOf(box), replica), RING_OVERLAP);
   return (

@@ -10,9 +10,9 @@ import {
 } from "../../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { readChosenItem } from "../../../../controllers/itemRequests.ts";
+import { previewClient } from "../../../../controllers/search.ts";
 import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
 import type { AppServices } from "../../../../controllers/services.ts";
-import { openStorefront } from "../../../../controllers/storefront.ts";
 import { withScaledLatency } from "../../../../layout/network/linkState.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -107,7 +107,7 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
   const previewing: MenuEntry = {
     id: "preview",
     name: "Preview its search",
-    perform: (services) => openStorefront(services, clientId),
+    perform: (services) => previewClient(services, clientId),
   };
   const openWritePanel = ({ store }: AppServices): void => {
     store.setState({ chosenClient: clientId });
@@ -154,11 +154,11 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
  * The entry that lets the client search within the run, by the read policy. The page compares the answer with the
  * newest acknowledged versions.
  */
-function searchEntries(client: ClientId, { question, config }: ViewState): MenuGroup {
+function searchEntries(client: ClientId, { query, config }: ViewState): MenuGroup {
   if (config === undefined) return [];
   const { workload } = config;
   const asked =
-    question.vector === undefined ? createTextQuery(workload, getExampleQueries(workload.dataset)[0] ?? "") : question;
+    query.vector === undefined ? createTextQuery(workload, getExampleQueries(workload.dataset)[0] ?? "") : query;
   const { vector: values, text, label } = asked;
   return values === undefined
     ? []

@@ -9,7 +9,7 @@ import type { Frame } from "../../../../../model/protocol/frame.ts";
 import { openInspector } from "../../../../controllers/inspector.ts";
 import { buildReplicaMembershipItems } from "../../../../controllers/membershipMenu.ts";
 import { replayWithLeader } from "../../../../controllers/runLifecycle.ts";
-import { searchOnReplica } from "../../../../controllers/storefront.ts";
+import { searchOnReplica } from "../../../../controllers/search.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";

@@ -5,13 +5,13 @@ import { selectStory } from "../../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../../narration/shards/shardedStories.ts";
 import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
-import { useCustomerStory } from "../../../shared/hooks/useCustomerStory.ts";
+import { useSearchStory } from "../../../shared/hooks/useSearchStory.ts";
 import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
 import { StoryLayout } from "./StoryPanel.tsx";
 
 export default function DrillNarration(): ReactNode {
   const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
-  const ofSearch = useCustomerStory();
+  const ofSearch = useSearchStory();
   const story = useRealRunView((state) =>
     withDrillResult(ofSearch ?? selectShardedStory(state) ?? selectStory(state), state),
   );

@@ -134,7 +134,7 @@ export class ShardMapRenderer implements MapRenderer {
       return { cross: dropped, lit, isOfWords: false };
     }
     const { search, isOwn = false, isNear = true, isFar = false } = sharded ?? {};
-    const { question } = services.store.getState();
+    const { query } = services.store.getState();
     const lit = (search?.nearest ?? []).flatMap((near): readonly HighlightedItem[] => {
       const position = model.positions.get(near.id);
       if (position === undefined) return [];
@@ -143,14 +143,14 @@ export class ShardMapRenderer implements MapRenderer {
       const name = isNear ? model.nameAt(position) : `${model.nameAt(position)} (${shardName(near.shard)})`;
       return [{ position, name, note: describeNeighbourFault(near), tone }];
     });
-    const item = isOwn && question.itemId !== undefined ? model.positions.get(question.itemId) : undefined;
+    const item = isOwn && query.itemId !== undefined ? model.positions.get(query.itemId) : undefined;
     const placeOfItem = item === undefined ? undefined : itemCoordinates(model, item);
-    const own = isOwn && dropped?.vector === question.vector ? dropped : placeOfItem;
+    const own = isOwn && dropped?.vector === query.vector ? dropped : placeOfItem;
     // A text query has no position until its results arrive.
     if (own === undefined && lit.length === 0) return undefined;
     const cross = own ?? geometricMedian(lit.map(({ position }) => itemCoordinates(model, position)));
     const named = isFar ? lit.filter(({ note }) => note !== "") : lit;
-    return { cross, lit: named, isOfWords: isOwn && question.text !== "" };
+    return { cross, lit: named, isOfWords: isOwn && query.text !== "" };
   }
 
   /**

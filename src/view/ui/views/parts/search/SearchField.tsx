@@ -1,8 +1,10 @@
 /** The search field shared by the search panel and the embedding map. */
+
 import { Search } from "lucide-react";
 import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { selectDataset, setTextQuery } from "../../../../controllers/searchQueries.ts";
+import { setQuery, setTextQuery } from "../../../../controllers/search.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
@@ -75,9 +77,8 @@ function TextQueryField({
 }: SearchFieldProps) {
   const services = useServices();
   const isColour = useView(selectDataset) === "colours";
-  const question = useView((state) => state.question);
-  const ask = useView((state) => state.ask);
-  const { text: words, label, problem, isUsual } = question;
+  const query = useView((state) => state.query);
+  const { text: words, label, problem } = query;
   const [typed, type] = useDebouncedQuery(needsEnter);
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
   const isLabel = typed === undefined && text !== words;
@@ -88,7 +89,7 @@ function TextQueryField({
   }));
   const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
   const input = useRef<HTMLInputElement>(null);
-  const isExample = isUsual === true && typed === undefined;
+  const isExample = query.isExample === true && typed === undefined;
   // The example query may arrive after the field has focus. Select it, so that typing replaces it.
   useEffect(() => {
     if (isExample && input.current === document.activeElement) input.current?.select();
@@ -96,7 +97,7 @@ function TextQueryField({
   const submit = (event: FormEvent) => {
     event.preventDefault();
     // The label of a search for similar items is not a query text.
-    if (isLabel) ask({ ...question });
+    if (isLabel) setQuery(services, { ...query });
     else type({ text, isSent: true });
   };
   return (

@@ -1,5 +1,7 @@
 /** Search-as-you-type for the search field. */
+
 import { useEffect, useState } from "react";
+import { setQuery } from "../../../../controllers/search.ts";
 import { embedTextQuery } from "../../../../controllers/searchQueries.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
@@ -17,22 +19,23 @@ interface QueryDraft {
  */
 export function useDebouncedQuery(needsEnter: boolean) {
   const { store } = useServices();
-  const question = useView((state) => state.question);
+  const query = useView((state) => state.query);
   const [typed, setTyped] = useState<QueryDraft>();
-  const [seen, setSeen] = useState(question);
-  if (seen !== question) {
-    setSeen(question);
+  const [seen, setSeen] = useState(query);
+  if (seen !== query) {
+    setSeen(query);
     // A new query discards the draft. The example query does not, because it may arrive while the user is typing.
-    if (question.isUsual !== true) setTyped(undefined);
+    if (query.isExample !== true) setTyped(undefined);
   }
   useEffect(() => {
-    const { config, question: asked, ask } = store.getState();
+    const { config, query: asked } = store.getState();
     if (typed === undefined || config === undefined) return undefined;
     // A search for similar items has no text either, but emptying the field must clear it.
     const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
     if (!typed.isSent && (needsEnter || isUnchanged)) return undefined;
     let isNewest = true;
-    const search = () => embedTextQuery(config.workload, typed.text, (next) => (isNewest ? ask(next) : undefined));
+    const search = () =>
+      embedTextQuery(config.workload, typed.text, (next) => (isNewest ? setQuery({ store }, next) : undefined));
     const timer = setTimeout(() => void search(), typed.isSent ? 0 : DEBOUNCE_MS);
     return () => {
       isNewest = false;

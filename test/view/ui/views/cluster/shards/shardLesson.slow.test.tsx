@@ -18,7 +18,7 @@ import {
 import { tinyDataset } from "../../../../../support/tinyDataset.ts";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
-import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
+import "../../../../../../src/view/ui/shell/panels/search/RecentShardSearches.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 import "../../../../../../src/view/ui/views/map/shardMap/ShardMap.tsx";
 

@@ -1,4 +1,5 @@
 // Tests the UI of a sharded cluster: the grid, machine faults, searches, the map and the single-shard view.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
@@ -12,6 +13,7 @@ import {
   INITIAL_HOLDINGS_CURSOR,
 } from "../../../../../../src/model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
+import { updateSearch } from "../../../../../../src/view/controllers/search.ts";
 import { isLectureId } from "../../../../../../src/view/store/lessons/lectureState.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";
@@ -37,7 +39,7 @@ import "../../../../../../src/view/ui/teaching/presenter/Presentation.tsx";
 import "../../../../../../src/view/ui/shell/panels/PartitionPanel.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/shell/panels/search/ShardSearch.tsx";
-import "../../../../../../src/view/ui/shell/panels/shop/ShardShop.tsx";
+import "../../../../../../src/view/ui/shell/panels/search/RecentShardSearches.tsx";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardNarration.tsx";
 import "../../../../../../src/view/ui/views/map/shardMap/ShardMap.tsx";
 
@@ -187,15 +189,15 @@ describe("a sharded cluster", () => {
     const { user, session, store } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     const search = (at: number) =>
-      act(async () => store.setState({ storeSearch: { client: clientId(1), at: seconds(at), label: "boots" } }));
+      act(async () => updateSearch({ store }, { sent: { clientId: clientId(1), at: seconds(at), label: "boots" } }));
     await search(3);
     await user.keyboard("k");
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
-    expect(store.getState().storeSearch).toBeUndefined();
+    expect(store.getState().search.sent).toBeUndefined();
     await search(1);
     await user.keyboard("{Control>}z{/Control}");
     await waitFor(() => expect(session.opened).toHaveLength(1));
-    await waitFor(() => expect(store.getState().storeSearch).toBeUndefined());
+    await waitFor(() => expect(store.getState().search.sent).toBeUndefined());
   });
 
   it("shows writes as at risk, not lost, while some replica has them", async () => {
@@ -345,7 +347,7 @@ describe("a sharded cluster", () => {
     expect(right).toHaveTextContent(`correct${served?.right}`);
     const [first] = answers ?? [];
     await user.click(screen.getAllByRole("button", { name: /^Client c\d, / }).at(-1) ?? document.body);
-    expect(store.getState().storeSearch).toMatchObject({ client: first?.client, at: first?.askedAt });
+    expect(store.getState().search.sent).toMatchObject({ clientId: first?.client, at: first?.askedAt });
     expect((await grid()).textContent).toContain(`“Client c`);
   });
 
@@ -358,7 +360,7 @@ describe("a sharded cluster", () => {
     await grid();
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
-    await waitFor(() => expect(store.getState().question.vector).toBeDefined());
+    await waitFor(() => expect(store.getState().query.vector).toBeDefined());
     expect(await panel.findByText("A client’s search.")).toBeVisible();
     expect(session.commands).toEqual([]);
     expect(panel.getByRole("textbox", { name: "Search products" })).toHaveFocus();
@@ -383,7 +385,7 @@ describe("a sharded cluster", () => {
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     if (answer === undefined) throw new Error("Nothing was missing in any answer.");
     const { client, askedAt } = answer;
-    await act(async () => store.setState({ storeSearch: { client, at: askedAt, label: "boots", answer } }));
+    await act(async () => updateSearch({ store }, { sent: { clientId: client, at: askedAt, label: "boots", answer } }));
     expect(panel.getByText(/heard from [1-5] of 6 shards/)).toBeVisible();
     const missing = within(panel.getByRole("list", { name: "Never received, because shard D did not reply" }));
     expect(missing.getAllByText("missing")[0]?.closest(".result")).toHaveAttribute("data-absent");
@@ -399,7 +401,7 @@ describe("a sharded cluster", () => {
     const { client, askedAt: at } = answer;
     const show = (shown: typeof answer) =>
       act(async () =>
-        store.setState({ storeSearch: { client, at, label: store.getState().question.label, answer: shown } }),
+        updateSearch({ store }, { sent: { clientId: client, at, label: store.getState().query.label, answer: shown } }),
       );
     await show({ ...answer, outcome: "whole", missing: [] });
     expect(panel.getByRole("status")).toHaveTextContent(/heard from 6 of 6 shards\. Result: correct\.$/);

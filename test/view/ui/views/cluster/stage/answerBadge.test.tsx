@@ -1,8 +1,10 @@
 // Tests that the search marks the answering replica, and changes nothing else on the stage.
+
 import { act, screen, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { seconds } from "../../../../../../src/base/units.ts";
 import type { SearchComparison } from "../../../../../../src/model/protocol/search/searchComparison.ts";
+import { updateSearch } from "../../../../../../src/view/controllers/search.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";
@@ -25,7 +27,7 @@ it("moves nothing when the search opens or shows a replica's own data", async ()
   await user.keyboard("/");
   await getStage().findByText("would answer");
   expect(listPlaces()).toEqual(places);
-  act(() => store.setState(({ watched }) => ({ watched: watched && { ...watched, server: r3 } })));
+  act(() => updateSearch({ store }, { replicaId: r3 }));
   expect(getStage().queryByText("would answer")).toBeNull();
   expect(listPlaces()).toEqual(places);
 });

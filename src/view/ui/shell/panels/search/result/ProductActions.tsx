@@ -1,17 +1,19 @@
 /** The ways to continue from a product's page: a search for similar items, its history, and why a replica is wrong. */
+
 import type { ReactNode } from "react";
-import type { ReplicaId } from "../../../../../base/ids.ts";
-import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
-import { selectSupports } from "../../../../store/featureSupport.ts";
-import { isLessonOpen } from "../../../../store/lessons/lessonProgress.ts";
-import { withViews } from "../../../../store/openViews.ts";
-import { buildSearchTable } from "../../../../store/search/searchTable.ts";
-import { findWhyQuestion } from "../../../../store/search/searchWhy.ts";
-import { Button } from "../../../shared/controls/Button.tsx";
-import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { MARK_NAMES } from "../../../views/parts/search/SearchLegend.tsx";
+import type { ReplicaId } from "../../../../../../base/ids.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
+import { setQuery } from "../../../../../controllers/search.ts";
+import { createSimilarItemsQuery } from "../../../../../controllers/searchQueries.ts";
+import { selectSupports } from "../../../../../store/featureSupport.ts";
+import { isLessonOpen } from "../../../../../store/lessons/lessonProgress.ts";
+import { withViews } from "../../../../../store/openViews.ts";
+import { buildSearchTable } from "../../../../../store/search/searchTable.ts";
+import { findWhyQuestion } from "../../../../../store/search/searchWhy.ts";
+import { Button } from "../../../../shared/controls/Button.tsx";
+import { useEqualView, useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { MARK_NAMES } from "../../../../views/parts/search/SearchLegend.tsx";
 
 interface ProductActionsProps {
   readonly item: Item;
@@ -28,11 +30,8 @@ export function ProductActions({ item, comparison, replicaId }: ProductActionsPr
     .find((row) => row.item.id === item.id)
     ?.cells.find((one) => one.replicaId === replicaId);
   const why = useEqualView(({ feed }) => cell && findWhyQuestion(comparison, cell, item.id, feed));
-  const { ask, setPanel, askWhy } = store.getState();
-  const findSimilar = (): void => {
-    ask(createSimilarItemsQuery(item));
-    setPanel("search");
-  };
+  const { askWhy } = store.getState();
+  const findSimilar = (): void => setQuery({ store }, createSimilarItemsQuery(item));
   const showHistory = (): void => store.setState({ chosenItem: item.id, sheetOpen: false, ...withViews(["history"]) });
   return (
     <div className="buttons">

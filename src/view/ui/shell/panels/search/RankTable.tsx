@@ -7,6 +7,7 @@ import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle
 import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
+import { setQuery } from "../../../../controllers/search.ts";
 import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import {
@@ -23,7 +24,7 @@ import { findWhyQuestion } from "../../../../store/search/searchWhy.ts";
 import { Swatch } from "../../../drawing/productImages/Swatch.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
 import { WhyButton } from "../../../shared/controls/WhyButton.tsx";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import {
   MARK_NAMES,
   MarkBox,
@@ -83,9 +84,13 @@ function Cell({ cell, why }: CellProps) {
 }
 
 function ItemName({ item }: { readonly item: Item }) {
-  const ask = useView((state) => state.ask);
+  const services = useServices();
   return (
-    <button type="button" className="search-item row wide ink" onClick={() => ask(createSimilarItemsQuery(item))}>
+    <button
+      type="button"
+      className="search-item row wide ink"
+      onClick={() => setQuery(services, createSimilarItemsQuery(item))}
+    >
       <Swatch payload={item.payload} />
       <span className="breaks">
         {item.payload.name}
@@ -193,12 +198,12 @@ function Differences({ columns }: { readonly columns: readonly SearchColumn[] })
   );
 }
 
-interface SearchResultsProps {
+interface RankTableProps {
   readonly comparison: SearchComparison;
   readonly similarity: string;
 }
 
-export function SearchResults({ comparison, similarity }: SearchResultsProps) {
+export function RankTable({ comparison, similarity }: RankTableProps) {
   const onlyDifferences = useView((state) => state.onlyDifferences);
   const table = buildSearchTable(comparison);
   const { columns, strangers, outOf, marks } = table;

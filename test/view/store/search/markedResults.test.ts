@@ -22,10 +22,10 @@ import { compareVersions, type Item } from "../../../../src/model/protocol/item.
 import type { SearchComparison } from "../../../../src/model/protocol/search/searchComparison.ts";
 import { getProductNote } from "../../../../src/view/narration/search/productNotes.ts";
 import {
-  buildStorefrontResults,
+  type MarkedResult,
+  markResults,
   mergeReplicaAnswers,
-  type StorefrontProduct,
-} from "../../../../src/view/store/search/storefrontResults.ts";
+} from "../../../../src/view/store/search/markedResults.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
@@ -57,7 +57,7 @@ function randomFault(rng: RngState): Command {
 function faultOf(
   run: InlineRun,
   server: ReplicaId,
-  product: StorefrontProduct,
+  product: MarkedResult,
   best: readonly string[],
 ): string | undefined {
   const { item, isShown, insteadOf, now } = product;
@@ -118,7 +118,7 @@ async function read(seed: number, mode: "asynchronous" | "quorum") {
     const comparison = await compareSearch(run.state, stores, Float32Array.of(Math.cos(angle), Math.sin(angle)), K);
     const best = comparison.truth.map(({ id }) => id);
     for (const answer of comparison.answers.filter(({ alive }) => alive)) {
-      const { products, isWrong } = buildStorefrontResults(comparison, answer);
+      const { products, isWrong } = markResults(comparison, answer);
       const shown = products.filter(({ isShown }) => isShown).map(({ item }) => item.id);
       expect(shown).toEqual(answer.neighbours.map(({ id }) => id));
       for (const product of products) {

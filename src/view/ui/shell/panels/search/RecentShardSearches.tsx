@@ -3,23 +3,29 @@
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { SearchCounters } from "./SearchStats.tsx";
+import { SearchCounters } from "./result/SearchStats.tsx";
 
 /** Clicking a search shows its per-shard latencies in the grid. */
 function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
   const { store } = useServices();
   const { client, askedAt } = answer;
   const name = capitalize(formatClientName(client));
-  const isShown = useView(({ storeSearch }) => storeSearch?.client === client && storeSearch.at === askedAt);
+  const isShown = useView(({ search: { sent } }) => sent?.clientId === client && sent.at === askedAt);
   const worth = describeMergedAnswerQuality(answer);
   const show = () =>
-    store.setState({
-      storeSearch: isShown ? undefined : { client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
-    });
+    updateSearch(
+      { store },
+      {
+        sent: isShown
+          ? undefined
+          : { clientId: client, at: askedAt, label: `${name}, ${formatClock(askedAt)}`, answer },
+      },
+    );
   return (
     <li>
       <button type="button" className="link-button" aria-pressed={isShown} onClick={show}>
@@ -30,7 +36,7 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
   );
 }
 
-export default function ShardShop() {
+export default function RecentShardSearches() {
   const served = useView(({ sharded }) => sharded?.served);
   const answers = useView(({ sharded }) => sharded?.answers);
   const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
@@ -45,8 +51,8 @@ export default function ShardShop() {
   const last = answers.filter(({ outcome }) => outcome !== "skipped").toReversed();
   return (
     <div className="rows gap-3">
-      <h3>All customers so far</h3>
-      <p className="note">Each search queries {asked}, and the customer sees the best results.</p>
+      <h3>All searches so far</h3>
+      <p className="note">Each search queries {asked}, and the client sees the best results.</p>
       <SearchCounters figures={figures} />
       <h3>Recent searches</h3>
       {last.length === 0 ? (

@@ -2,10 +2,10 @@
  * Counts the correct, wrong and empty searches so far. Each was checked against the ground truth at the time that it
  * ran.
  */
-import { between } from "../../../../../base/units.ts";
-import { countUnsuccessful } from "../../../../../model/protocol/requests/requests.ts";
-import { describeDuration, formatCount } from "../../../../store/format.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { between } from "../../../../../../base/units.ts";
+import { countUnsuccessful } from "../../../../../../model/protocol/requests/requests.ts";
+import { describeDuration, formatCount } from "../../../../../store/format.ts";
+import { useView } from "../../../../shared/hooks/appContext.ts";
 
 /** Large counters. All but the first count failures, and are highlighted when above zero. */
 export function SearchCounters({ figures }: { readonly figures: readonly (readonly [name: string, value: number])[] }) {
@@ -36,8 +36,8 @@ export function SearchStats() {
     skipped > 0 ? `${formatCount(skipped)} with an item that the index missed` : "",
   ].filter((kind) => kind !== "");
   return (
-    <section aria-labelledby="shop-served">
-      <h3 id="shop-served">{isPart ? "This shard’s responses so far" : "All customers so far"}</h3>
+    <section aria-labelledby="search-counts">
+      <h3 id="search-counts">{isPart ? "This shard’s responses so far" : "All searches so far"}</h3>
       <SearchCounters
         figures={[
           ["correct", right],

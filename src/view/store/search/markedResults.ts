@@ -1,5 +1,5 @@
 /**
- * Turns a replica's search results into the product list that a customer sees, with stale products marked and gaps for
+ * Turns a replica's search results into the product list that a client sees, with stale products marked and gaps for
  * missing products.
  */
 import type { ReplicaId } from "../../../base/ids.ts";
@@ -11,9 +11,9 @@ import type {
 } from "../../../model/protocol/search/searchComparison.ts";
 import { buildSearchTable, isAnswerWrong, type SearchCell, type SearchMark, type SearchRow } from "./searchTable.ts";
 
-/** One position in the list of products that a customer sees. */
-export interface StorefrontProduct {
-  /** The product as the customer sees it, or as it should be when it is missing. */
+/** One position in the list of products that a client sees. */
+export interface MarkedResult {
+  /** The product as the client sees it, or as it should be when it is missing. */
   readonly item: Item;
   /** False for a product that is missing in the answer. */
   readonly isShown: boolean;
@@ -28,9 +28,9 @@ export interface StorefrontProduct {
   readonly insteadOf: Item | undefined;
 }
 
-export interface StorefrontResults {
-  readonly products: readonly StorefrontProduct[];
-  /** True when the answer differs from what the newest acknowledged data gives. The customer cannot know this. */
+export interface MarkedResults {
+  readonly products: readonly MarkedResult[];
+  /** True when the answer differs from what the newest acknowledged data gives. The client cannot know this. */
   readonly isWrong: boolean;
   /** All marks that occur in the answer. */
   readonly marks: ReadonlySet<SearchMark>;
@@ -56,7 +56,7 @@ function insertMissing(shown: readonly Judged[], absent: readonly Judged[]): rea
 }
 
 /** The answer of one replica as a list of products, with marks for those that are wrong or missing. */
-export function buildStorefrontResults(comparison: SearchComparison, answer: ReplicaAnswer): StorefrontResults {
+export function markResults(comparison: SearchComparison, answer: ReplicaAnswer): MarkedResults {
   const { rows, strangers, columns } = buildSearchTable({ ...comparison, answers: [answer] });
   const judged = [...rows, ...strangers].flatMap((row): readonly Judged[] => {
     const [cell] = row.cells;
@@ -69,7 +69,7 @@ export function buildStorefrontResults(comparison: SearchComparison, answer: Rep
   const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
   /** The missing products whose places are still free. Each product that only moved up takes one of them. */
   const free = absent.map(({ row }) => row.item);
-  const products = insertMissing(shown, absent).map(({ row, cell }): StorefrontProduct => {
+  const products = insertMissing(shown, absent).map(({ row, cell }): MarkedResult => {
     const { mark } = cell;
     const standing = standings.get(row.item.id);
     const isShown = cell.rank !== undefined;

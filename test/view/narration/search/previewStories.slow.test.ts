@@ -17,12 +17,12 @@ import {
 } from "../../../../src/model/protocol/config/config.ts";
 import { compareVersions } from "../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../src/model/protocol/search/searchComparison.ts";
-import { narrateStorefront, type StorefrontContext } from "../../../../src/view/narration/search/storefrontStories.ts";
+import { narratePreview, type PreviewContext } from "../../../../src/view/narration/search/previewStories.ts";
 import { createStoryContext } from "../../../../src/view/narration/storyContext.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { predictRead } from "../../../../src/view/store/search/readPrediction.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
-import { deriveCustomerState } from "../../../../src/view/ui/shared/hooks/useCustomer.ts";
+import { derivePreview } from "../../../../src/view/ui/shared/hooks/useSearchPreview.ts";
 import { ClusterOracle, parseFirstReplicaId } from "../../../support/clusterOracle.ts";
 import {
   captureRunFrame,
@@ -62,7 +62,7 @@ function isSavedBeyond(truth: ClusterOracle, id: ReplicaId): boolean {
 /** The sentences that may describe a replica's answer, each with a check of its truth. */
 function claimsAbout(
   { truth, answers, standing }: SearchComparison,
-  { server, shop }: Pick<StorefrontContext, "server" | "shop">,
+  { replicaId: server, clientId: shop }: Pick<PreviewContext, "replicaId" | "clientId">,
 ): readonly NarrationClaim[] {
   const own = answers.find(({ replicaId }) => replicaId === server);
   const held = (id: string) => own?.neighbours.find((found) => found.id === id);
@@ -164,8 +164,8 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
         cuts: state.cuts,
         policy: predictRead(frame, shop),
       };
-      const watching = deriveCustomerState({ shop }, comparison, facts);
-      const story = narrateStorefront(createStoryContext(state, frame.config), watching);
+      const watching = derivePreview({ clientId: shop }, comparison, facts);
+      const story = narratePreview(createStoryContext(state, frame.config), watching);
       met.add(toSentenceTemplate(story.sentence));
       const faults = [
         // A storefront button needs no question, because the headline motivates it.

@@ -6,8 +6,8 @@ import { type ClusterKind, kindOfCluster } from "../../../model/protocol/config/
 import type { ReplicaLag } from "../../../model/protocol/search/searchComparison.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
+import { FIXED_BY_CATCH_UP, type MarkedResults } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
-import { FIXED_BY_CATCH_UP, type StorefrontResults } from "../../store/search/storefrontResults.ts";
 import { classifyLosses } from "../../store/writes/lostWrites.ts";
 import {
   type ClusterHealth,
@@ -38,26 +38,26 @@ import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { nameEarlierLossModes } from "../writes/modeResultText.ts";
 
 /** What the preview shows. */
-export interface StorefrontContext {
-  readonly shop: ClientId;
+export interface PreviewContext {
+  readonly clientId: ClientId;
   /** The replica that answered, if any. */
-  readonly server: ReplicaId | undefined;
+  readonly replicaId: ReplicaId | undefined;
   /** True if the user chose this replica instead of the one that the client would query. */
-  readonly isInstead: boolean;
+  readonly isReplicaChosen: boolean;
   /** True if the read policy makes the client wait for this replica. */
   readonly waits: boolean;
   /** Undefined while the client waits or no replica answers. */
-  readonly answer: StorefrontResults | undefined;
+  readonly answer: MarkedResults | undefined;
   /** The number of replicas whose answers a leaderless coordinator merges, if there are several. */
-  readonly merged?: number | undefined;
+  readonly mergedCount?: number | undefined;
   readonly behind: ReplicaLag | undefined;
   /** A replica that has the correct answer, if the displayed answer is wrong or missing. */
   readonly better: ReplicaId | undefined;
 }
 
 interface Propagation {
-  /** The replicas that replicate writes to `server`. */
-  readonly sources: (health: ClusterHealth, server: ReplicaSummary) => readonly ReplicaSummary[];
+  /** The replicas that replicate writes to `replica`. */
+  readonly sources: (health: ClusterHealth, replica: ReplicaSummary) => readonly ReplicaSummary[];
   /** Describes writes that are not blocked but have not yet reached the replica `who`. */
   readonly notYet: (who: string, behind: ReplicaLag) => string;
   /** True if one of these replicas can accept writes, now or after winning an election. */
@@ -78,7 +78,7 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
       ),
   },
   leaderless: {
-    sources: ({ alive }, server) => alive.filter((one) => one !== server),
+    sources: ({ alive }, replica) => alive.filter((one) => one !== replica),
     notYet: (who, { entries }) => `${who} lacks ${formatWriteCount(entries)}.`,
     canSave: (health, servers) =>
       assessClientAvailability(health).some(
@@ -88,69 +88,69 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
 };
 
 /** True if acknowledged writes can currently reach this replica. */
-function receivesWrites({ health }: StoryContext, server: ReplicaSummary): boolean {
+function receivesWrites({ health }: StoryContext, replica: ReplicaSummary): boolean {
   return PROPAGATION[kindOfCluster(health.config)]
-    .sources(health, server)
-    .some((source) => source === server || findReachableReplicas(health, source).includes(server));
+    .sources(health, replica)
+    .some((source) => source === replica || findReachableReplicas(health, source).includes(replica));
 }
 
-function describeMissingWrites(context: StoryContext, server: ReplicaSummary, behind: ReplicaLag): string {
-  const who = nameOf(server.replicaId);
+function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, behind: ReplicaLag): string {
+  const who = nameOf(replica.replicaId);
   const all = formatWriteCount(behind.entries);
-  if (!receivesWrites(context, server)) return `${who} is missing ${all}.`;
-  if (!isResponsive(server)) return `Paused ${who} lacks ${all}.`;
-  if (isSlow(server)) return `Slow ${who} lacks ${all}.`;
+  if (!receivesWrites(context, replica)) return `${who} is missing ${all}.`;
+  if (!isResponsive(replica)) return `Paused ${who} lacks ${all}.`;
+  if (isSlow(replica)) return `Slow ${who} lacks ${all}.`;
   return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
 /** After a wrong or missing answer, suggests fixing the fault or looking at an up-to-date replica. */
-function suggestRepair(context: StoryContext, { better }: StorefrontContext, server?: ReplicaSummary): StorySuggestion {
-  if (server?.alive === false) return { step: createRestartButton(server.replicaId) };
-  if (server?.conditions.paused === true) return { step: createResumeButton(server.replicaId) };
+function suggestRepair(context: StoryContext, { better }: PreviewContext, replica?: ReplicaSummary): StorySuggestion {
+  if (replica?.alive === false) return { step: createRestartButton(replica.replicaId) };
+  if (replica?.conditions.paused === true) return { step: createResumeButton(replica.replicaId) };
   if (better !== undefined) return { note: `${nameOf(better)}’s tab has the correct results.` };
   if (context.facts.cuts.length > 0) return { step: createHealButton() };
   return context.facts.playing ? { note: "Choose a tab to see that replica’s own data." } : { step: PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
-function whySilent({ facts }: StoryContext, shop: ClientId, server: ReplicaSummary): string | undefined {
-  if (!isResponsive(server)) return server.alive ? "paused" : "down";
-  return isConnected(facts.cuts, shop, server.replicaId) ? undefined : "unreachable";
+function whySilent({ facts }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
+  if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
+  return isConnected(facts.cuts, clientId, replica.replicaId) ? undefined : "unreachable";
 }
 
 /** The story when the client gets no answer, or the replica that the user chose is down. */
-function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): Story {
-  if (watching.isInstead && watching.server !== undefined) {
-    const sentence = `${nameOf(watching.server)} is down.`;
-    return { sentence, reason: "It cannot answer searches.", step: createRestartButton(watching.server) };
+function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story {
+  if (preview.isReplicaChosen && preview.replicaId !== undefined) {
+    const sentence = `${nameOf(preview.replicaId)} is down.`;
+    return { sentence, reason: "It cannot answer searches.", step: createRestartButton(preview.replicaId) };
   }
   const { clients, replicas } = context.facts;
-  const home = clients.find(({ clientId }) => clientId === watching.shop)?.home;
-  const server = replicas.find(({ replicaId }) => replicaId === home);
-  const sentence = `No answer for ${formatClientName(watching.shop)}.`;
-  const next = suggestRepair(context, watching, server);
-  const state = server && whySilent(context, watching.shop, server);
-  if (server === undefined || state === undefined) {
+  const home = clients.find(({ clientId }) => clientId === preview.clientId)?.home;
+  const replica = replicas.find(({ replicaId }) => replicaId === home);
+  const sentence = `No answer for ${formatClientName(preview.clientId)}.`;
+  const next = suggestRepair(context, preview, replica);
+  const state = replica && whySilent(context, preview.clientId, replica);
+  if (replica === undefined || state === undefined) {
     return { sentence, reason: "The replicas it asks cannot answer right now.", ...next };
   }
   const more = offerSpeedUp(context);
   return {
     sentence,
-    reason: `${nameOf(server.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
+    reason: `${nameOf(replica.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
     ...(more === undefined ? {} : { more }),
     ...next,
   };
 }
 
-/** Says whether clients can get the results of a replica that the user chose. No customer is looking at them. */
+/** Says whether clients can get the results of a replica that the user chose. No client is looking at them. */
 function describeChosenResults(
   { health, config }: StoryContext,
-  server: ReplicaSummary,
+  replica: ReplicaSummary,
   flaw: "stale" | "wrong",
 ): string {
-  const who = nameOf(server.replicaId);
+  const who = nameOf(replica.replicaId);
   const results = `These results are ${flaw}`;
-  if (!isReachableByClient(health, server)) return `${results}, but no client can reach ${who}.`;
+  if (!isReachableByClient(health, replica)) return `${results}, but no client can reach ${who}.`;
   return !hasLeader(config) && config.readQuorum > 1
     ? `${results}, but a client’s search merges the results of ${formatReplicaCount(config.readQuorum)}.`
     : `${results}.`;
@@ -158,19 +158,21 @@ function describeChosenResults(
 
 function narrateWrongAnswer(
   context: StoryContext,
-  server: ReplicaSummary,
-  watching: StorefrontContext,
+  replica: ReplicaSummary,
+  preview: PreviewContext,
   marks: ReadonlySet<SearchMark>,
 ): Story {
-  const who = nameOf(server.replicaId);
-  const next = suggestRepair(context, watching, server);
+  const who = nameOf(replica.replicaId);
+  const next = suggestRepair(context, preview, replica);
   if ([...marks].some((mark) => FIXED_BY_CATCH_UP.has(mark))) {
-    const { behind } = watching;
+    const { behind } = preview;
     const restore =
-      isSlow(server) && isResponsive(server) && receivesWrites(context, server) && offerNormalSpeed(context);
+      isSlow(replica) && isResponsive(replica) && receivesWrites(context, replica) && offerNormalSpeed(context);
     return {
-      sentence: behind === undefined ? `${who} is missing a write.` : describeMissingWrites(context, server, behind),
-      reason: watching.isInstead ? describeChosenResults(context, server, "stale") : "The customer sees stale results.",
+      sentence: behind === undefined ? `${who} is missing a write.` : describeMissingWrites(context, replica, behind),
+      reason: preview.isReplicaChosen
+        ? describeChosenResults(context, replica, "stale")
+        : "The client sees stale results.",
       ...(restore ? { question: "What if nothing were slow?", step: restore } : next),
     };
   }
@@ -179,10 +181,10 @@ function narrateWrongAnswer(
     const write = mode === undefined ? "An acknowledged write" : `A write from ${mode}`;
     return {
       sentence: `${write} ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
-      reason: watching.isInstead
-        ? describeChosenResults(context, server, "wrong")
-        : "The customer will keep seeing wrong results.",
-      ...(watching.better === undefined
+      reason: preview.isReplicaChosen
+        ? describeChosenResults(context, replica, "wrong")
+        : "The client will keep seeing wrong results.",
+      ...(preview.better === undefined
         ? { question: "Which guarantees still hold?", step: createGuaranteesButton() }
         : next),
     };
@@ -191,7 +193,7 @@ function narrateWrongAnswer(
     return {
       sentence: `${who} has not refreshed yet.`,
       reason: "Until then, a write is not searchable.",
-      ...(context.facts.playing || !isResponsive(server) ? next : { step: PLAY_BUTTON }),
+      ...(context.facts.playing || !isResponsive(replica) ? next : { step: PLAY_BUTTON }),
     };
   }
   return {
@@ -212,46 +214,46 @@ function isTakingWrites({ health, facts, run }: StoryContext, servers: readonly 
 }
 
 /** Suggests a next step when the answer is correct despite a partition. */
-function suggestDuringPartition(context: StoryContext, server: ReplicaSummary): StorySuggestion {
+function suggestDuringPartition(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
-  const who = nameOf(server.replicaId);
-  const unheard = findWriteMissedBy(context, server);
-  if (unheard !== undefined && unheard.id !== facts.question.itemId) {
-    const step = createSearchButton("Search for the new write", server.replicaId, unheard.sequence);
+  const who = nameOf(replica.replicaId);
+  const unheard = findWriteMissedBy(context, replica);
+  if (unheard !== undefined && unheard.id !== facts.query.itemId) {
+    const step = createSearchButton("Search for the new write", replica.replicaId, unheard.sequence);
     return { question: "What has changed since then?", step };
   }
-  const beyond = findUnreachableReplicas(health, server).filter(isResponsive);
+  const beyond = findUnreachableReplicas(health, replica).filter(isResponsive);
   if (unheard === undefined && isTakingWrites(context, beyond))
     return suggestWaitingForWrite(context, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
   return { question: "What happens when the partition heals?", step: createHealButton() };
 }
 
 /** The next suggestion while the displayed answer is right. */
-function suggestNextStep(context: StoryContext, server: ReplicaSummary): StorySuggestion {
+function suggestNextStep(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
-  const { replicaId } = server;
+  const { replicaId } = replica;
   const who = nameOf(replicaId);
   if (health.total === 1) return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
-  const write = findBackloggedWrite(context, server);
+  const write = findBackloggedWrite(context, replica);
   if (write !== undefined)
     return {
       question: "What about a newer write?",
       step: createSearchButton("Search for the newest write", replicaId, write),
     };
-  if (facts.cuts.length > 0) return suggestDuringPartition(context, server);
+  if (facts.cuts.length > 0) return suggestDuringPartition(context, replica);
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
-  const isTold = context.past.done.at(-1)?.command.kind === "heal" && facts.question.itemId !== undefined;
+  const isTold = context.past.done.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
   return isTold
     ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closePanel" } } }
     : { question: `What if ${who} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
 }
 
-function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): Story {
-  const who = nameOf(server.replicaId);
-  const isAhead = watching.answer?.marks.has("unconfirmed") === true;
+function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, preview: PreviewContext): Story {
+  const who = nameOf(replica.replicaId);
+  const isAhead = preview.answer?.marks.has("unconfirmed") === true;
   const sentence = `${who}’s results are correct.`;
   const restored = narrateRestoredSpeed(context);
-  if (restored?.about === server.replicaId && receivesWrites(context, server))
+  if (restored?.about === replica.replicaId && receivesWrites(context, replica))
     return {
       sentence: restored.sentence,
       reason: sentence,
@@ -261,27 +263,27 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
     sentence,
     reason: isAhead
       ? "They include an unacknowledged write."
-      : watching.behind !== undefined &&
-          (!receivesWrites(context, server) || (isSlow(server) && hasBacklog(context, server)))
+      : preview.behind !== undefined &&
+          (!receivesWrites(context, replica) || (isSlow(replica) && hasBacklog(context, replica)))
         ? "Its missing writes do not affect them."
         : "Every product in them is up to date.",
-    ...suggestNextStep(context, server),
+    ...suggestNextStep(context, replica),
   };
 }
 
 /** Says whether the previewed results are correct and why, and suggests a next step. */
-export function narrateStorefront(context: StoryContext, watching: StorefrontContext): Story {
-  const { server: id, answer, waits, shop } = watching;
-  const server = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
-  if (server !== undefined && waits) {
+export function narratePreview(context: StoryContext, preview: PreviewContext): Story {
+  const { replicaId: id, answer, waits, clientId } = preview;
+  const replica = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
+  if (replica !== undefined && waits) {
     return {
-      sentence: `${nameOf(server.replicaId)} makes ${formatClientName(shop)} wait.`,
+      sentence: `${nameOf(replica.replicaId)} makes ${formatClientName(clientId)} wait.`,
       reason: "It cannot satisfy the read policy yet.",
-      ...suggestRepair(context, watching, server),
+      ...suggestRepair(context, preview, replica),
     };
   }
-  if (server === undefined || answer === undefined) return narrateNoAnswer(context, watching);
+  if (replica === undefined || answer === undefined) return narrateNoAnswer(context, preview);
   return answer.isWrong
-    ? narrateWrongAnswer(context, server, watching, answer.marks)
-    : narrateCorrectAnswer(context, server, watching);
+    ? narrateWrongAnswer(context, replica, preview, answer.marks)
+    : narrateCorrectAnswer(context, replica, preview);
 }

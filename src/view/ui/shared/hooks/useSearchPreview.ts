@@ -1,18 +1,18 @@
 /** Works out the search panel's preview. The panel, the stage and the narration use this hook, so that they agree. */
 
 import { useMemo } from "react";
-import { clientId, type ReplicaId } from "../../../../base/ids.ts";
+import { type ReplicaId, clientId as toClientId } from "../../../../base/ids.ts";
 import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { SearchComparison } from "../../../../model/protocol/search/searchComparison.ts";
 import { isResponsive } from "../../../narration/clusterHealth.ts";
-import type { StorefrontContext } from "../../../narration/search/storefrontStories.ts";
+import type { PreviewContext } from "../../../narration/search/previewStories.ts";
 import { currentLeader } from "../../../store/clusterSelectors.ts";
 import { getAnswerViaReplica } from "../../../store/search/clientResults.ts";
+import { markResults } from "../../../store/search/markedResults.ts";
 import type { ReadPrediction } from "../../../store/search/readPrediction.ts";
 import { isPreviewShown, selectSearchingClient } from "../../../store/search/searchPanel.ts";
-import { buildStorefrontResults } from "../../../store/search/storefrontResults.ts";
-import type { StorefrontState } from "../../../store/uiState.ts";
+import type { SearchState } from "../../../store/search/searchState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { useView } from "./appContext.ts";
 import { useAnsweringReplica } from "./useAnsweringReplica.ts";
@@ -25,43 +25,43 @@ interface ClusterContext extends Pick<ViewState, "replicas" | "cuts"> {
 /** Another replica whose results are correct, preferably the leader, or undefined if there is none. */
 function findCorrectReplica(
   comparison: SearchComparison,
-  server: ReplicaId | undefined,
+  shown: ReplicaId | undefined,
   replicas: ClusterContext["replicas"],
 ): ReplicaId | undefined {
   const leader = currentLeader(replicas)?.replicaId;
   const awake = new Set(replicas.filter(isResponsive).map(({ replicaId }) => replicaId));
   const others = comparison.answers.filter(
-    ({ alive, replicaId }) => alive && awake.has(replicaId) && replicaId !== server,
+    ({ alive, replicaId }) => alive && awake.has(replicaId) && replicaId !== shown,
   );
   return others
     .toSorted((one, other) => Number(other.replicaId === leader) - Number(one.replicaId === leader))
-    .find((answer) => !buildStorefrontResults(comparison, answer).isWrong)?.replicaId;
+    .find((answer) => !markResults(comparison, answer).isWrong)?.replicaId;
 }
 
 /** The replica that serves a client, its results and lag, and a replica that would do better. */
-export function deriveCustomerState(
-  { shop = clientId(1), server: instead }: StorefrontState,
+export function derivePreview(
+  { clientId = toClientId(1), replicaId: chosen }: Pick<SearchState, "clientId" | "replicaId">,
   comparison: SearchComparison,
   facts: ClusterContext,
-): StorefrontContext {
+): PreviewContext {
   const { policy } = facts;
-  const server = instead ?? policy?.replicaId;
-  const isInstead = instead !== undefined;
-  const local = comparison.answers.find(({ replicaId }) => replicaId === server);
+  const replicaId = chosen ?? policy?.replicaId;
+  const isReplicaChosen = chosen !== undefined;
+  const local = comparison.answers.find((one) => one.replicaId === replicaId);
   // A chosen replica answers from its own data, whatever the read policy or the read quorum would add.
-  const own = server === undefined || isInstead ? local : getAnswerViaReplica(comparison, facts, server);
-  const waits = !isInstead && own?.alive === true && policy?.waits === "yes";
-  const answer = own?.alive === true && !waits ? buildStorefrontResults(comparison, own) : undefined;
+  const own = replicaId === undefined || isReplicaChosen ? local : getAnswerViaReplica(comparison, facts, replicaId);
+  const waits = !isReplicaChosen && own?.alive === true && policy?.waits === "yes";
+  const answer = own?.alive === true && !waits ? markResults(comparison, own) : undefined;
   const { cluster } = facts.config;
   return {
-    merged: isInstead || hasLeader(cluster) || cluster.readQuorum === 1 ? undefined : cluster.readQuorum,
-    shop,
-    server,
-    isInstead,
+    mergedCount: isReplicaChosen || hasLeader(cluster) || cluster.readQuorum === 1 ? undefined : cluster.readQuorum,
+    clientId,
+    replicaId,
+    isReplicaChosen,
     waits,
     answer,
     behind: local?.behind,
-    better: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, server, facts.replicas),
+    better: answer?.isWrong === false ? undefined : findCorrectReplica(comparison, replicaId, facts.replicas),
   };
 }
 
@@ -71,20 +71,20 @@ export function canPreviewClient({ clients, sharded }: ViewState): boolean {
 }
 
 /** Returns undefined unless the search panel shows a preview and has its results. */
-export function useCustomer(): StorefrontContext | undefined {
+export function useSearchPreview(): PreviewContext | undefined {
   const comparison = useView((state) => (isPreviewShown(state) ? state.comparison : undefined));
-  const shop = useView(selectSearchingClient);
-  const chosen = useView(({ watched }) => watched?.server);
+  const clientId = useView(selectSearchingClient);
+  const chosen = useView(({ search }) => search.replicaId);
   const hasClient = useView(canPreviewClient);
   const config = useView((state) => state.config);
   const replicas = useView((state) => state.replicas);
   const cuts = useView((state) => state.cuts);
-  const policy = useAnsweringReplica(comparison && hasClient ? shop : undefined);
+  const policy = useAnsweringReplica(comparison && hasClient ? clientId : undefined);
   return useMemo(() => {
     if (comparison === undefined || config === undefined) return undefined;
     const members = comparison.answers.map(({ replicaId }) => replicaId);
     // The chosen replica may have left the cluster.
-    const server = members.find((id) => id === chosen) ?? (hasClient ? undefined : members[0]);
-    return deriveCustomerState({ shop, server }, comparison, { config, replicas, cuts, policy });
-  }, [shop, chosen, hasClient, comparison, config, replicas, cuts, policy]);
+    const replicaId = members.find((id) => id === chosen) ?? (hasClient ? undefined : members[0]);
+    return derivePreview({ clientId, replicaId }, comparison, { config, replicas, cuts, policy });
+  }, [clientId, chosen, hasClient, comparison, config, replicas, cuts, policy]);
 }

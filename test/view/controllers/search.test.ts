@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { defaultRun } from "../../../src/model/protocol/config/config.ts";
-import { sendSearch } from "../../../src/view/controllers/sendSearch.ts";
+import { sendSearch, setQuery } from "../../../src/view/controllers/search.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 import { shardedTestConfig } from "../../support/shardedClusters.ts";
@@ -17,7 +17,8 @@ it.each([
   await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, playing: false }));
   const play = vi.spyOn(session, "play");
   const vector = new Float32Array(datasetByName(config.workload.dataset).dimension).fill(1);
-  await sendSearch(page, { ...store.getState().question, vector });
+  setQuery(page, { ...store.getState().query, vector });
+  await sendSearch(page);
   expect((await session.inputs()).inputs.commands).toMatchObject([{ command: { kind: "search" } }]);
   expect(play).toHaveBeenCalledTimes(resumptions);
 });

@@ -1,21 +1,21 @@
 /** Loads the products for the product page, and polls for recommendations while it is open. */
 
 import { useEffect, useMemo, useState } from "react";
-import { errorMessage } from "../../../../../base/formatText.ts";
-import { type DatasetName, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
-import { importedItemOrFirst } from "../write/importedItems.ts";
-import { useItems } from "../write/useItems.ts";
+import { errorMessage } from "../../../../../../base/formatText.ts";
+import { type DatasetName, isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
+import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { pollOnRunChange } from "../../../../shared/hooks/pollOnRunChange.ts";
+import { importedItemOrFirst } from "../../write/importedItems.ts";
+import { useItems } from "../../write/useItems.ts";
 
 const POLL_INTERVAL_MS = 500;
 /** Limit of products in the list. Others can be found by searching. */
 const MAX_LISTED_PRODUCTS = 2_000;
 
-export interface ShopPanelData {
+export interface ResultPageData {
   /** The acknowledged products, sorted by name, at the time of the last update. */
   readonly items: readonly Item[];
   /** Requests the list of products again. */
@@ -53,7 +53,12 @@ function useNeighbours(product: Item | undefined): Answer | undefined {
       },
       onAnswer: (comparison) => setAnswer({ runId, vector, comparison, problem: undefined }),
       onProblem: (error) =>
-        setAnswer({ runId, vector, comparison: undefined, problem: `Could not load the shop: ${errorMessage(error)}` }),
+        setAnswer({
+          runId,
+          vector,
+          comparison: undefined,
+          problem: `Could not load the product: ${errorMessage(error)}`,
+        }),
     });
   }, [services, vector, isSeen, runId]);
   return answer?.runId === runId && answer.vector === vector ? answer : undefined;
@@ -61,7 +66,7 @@ function useNeighbours(product: Item | undefined): Answer | undefined {
 
 /** The displayed product, and the products to choose from: for loaded vectors only the displayed one. */
 function useProducts(dataset: DatasetName) {
-  const wanted = useView((state) => state.shopItem);
+  const wanted = useView((state) => state.search.item);
   const receipts = useView((state) => state.receipts);
   const { items: listed, problem, refresh } = useItems(!isImportedDataset(dataset));
   const items = useMemo(
@@ -74,8 +79,8 @@ function useProducts(dataset: DatasetName) {
   return { items: items.slice(0, MAX_LISTED_PRODUCTS), product, problem, refresh };
 }
 
-/** The displayed product of the shop panel, with the most similar products on every replica. */
-export function useShop(): ShopPanelData {
+/** The displayed product on a result's page, with the most similar products on every replica. */
+export function useResultPage(): ResultPageData {
   const dataset = useView(selectDataset);
   const { items, product, problem, refresh } = useProducts(dataset);
   const answer = useNeighbours(product);

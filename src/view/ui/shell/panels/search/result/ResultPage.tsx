@@ -2,14 +2,15 @@
 
 import { Check, CircleDashed, Hourglass, TriangleAlert } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { type Address, clientIds, isClient, isReplica, type ReplicaId } from "../../../../../base/ids.ts";
-import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import type { Item } from "../../../../../model/protocol/item.ts";
-import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
-import { shownName } from "../../../../names/shownNames.ts";
-import { getAnswerViaReplica } from "../../../../store/search/clientResults.ts";
+import { type Address, clientIds, isClient, isReplica, type ReplicaId } from "../../../../../../base/ids.ts";
+import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
+import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
+import { openResult, updateSearch } from "../../../../../controllers/search.ts";
+import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { shownName } from "../../../../../names/shownNames.ts";
+import { getAnswerViaReplica } from "../../../../../store/search/clientResults.ts";
 import {
   buildRecommendations,
   describeMissingPrice,
@@ -17,20 +18,20 @@ import {
   getProductStatus,
   type ProductStatus,
   type RecommendationCard,
+  type RecommendationList,
   type RecommendationMark,
-  type ShopWindow,
   toPendingRecommendations,
-} from "../../../../store/search/recommendations.ts";
-import { RowFinder } from "../../../files/importVectors/RowFinder.tsx";
-import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useServices, useView } from "../../../shared/hooks/appContext.ts";
-import { useAnsweringReplica } from "../../../shared/hooks/useAnsweringReplica.ts";
-import { findImportedItem } from "../write/importedItems.ts";
+} from "../../../../../store/search/recommendations.ts";
+import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
+import { SelectField } from "../../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useAnsweringReplica } from "../../../../shared/hooks/useAnsweringReplica.ts";
+import { findImportedItem } from "../../write/importedItems.ts";
 import { ProductActions } from "./ProductActions.tsx";
 import { formatProductCategory, formatProductSubtitle, ProductTile } from "./ProductTile.tsx";
 import { SearchStats } from "./SearchStats.tsx";
-import "./shop.css";
-import { type ShopPanelData, useShop } from "./useShop.ts";
+import "./resultPage.css";
+import { type ResultPageData, useResultPage } from "./useResultPage.ts";
 
 const markText: Readonly<Record<RecommendationMark, string>> = {
   outdated: "a stale version",
@@ -61,9 +62,9 @@ function Card({ card }: { readonly card: RecommendationCard }) {
     <li className="rows gap-0">
       <button
         type="button"
-        className={`shop-card small rows frame ink raised pad-y-2 pad-x-2 ${mark === undefined ? "" : "marked"}`}
+        className={`product-card small rows frame ink raised pad-y-2 pad-x-2 ${mark === undefined ? "" : "marked"}`}
         data-mark={isLost ? "lost" : mark}
-        onClick={() => store.setState({ shopItem: item })}
+        onClick={() => openResult({ store }, item)}
       >
         <ProductTile payload={item.payload} />
         <Name className="strong breaks">{item.payload.name}</Name>
@@ -88,8 +89,8 @@ const GAPS = ["missing", "unsearchable", "displaced", "skipped", "unconfirmed", 
 /** The place of a product that should be recommended but is not, with the reason. */
 function MissingCard({ item, fault }: { readonly item: Item; readonly fault: keyof typeof gapText }) {
   return (
-    <li className="shop-card small rows marked round pad-y-2 pad-x-2" data-mark={fault} data-absent="">
-      <span className="shop-tile centre strong rows gap-0" aria-hidden="true">
+    <li className="product-card small rows marked round pad-y-2 pad-x-2" data-mark={fault} data-absent="">
+      <span className="product-tile centre strong rows gap-0" aria-hidden="true">
         {fault === "lost" ? "×" : ""}
       </span>
       <span className="strong breaks">{item.payload.name}</span>
@@ -102,10 +103,10 @@ const STATE_ICONS = { right: Check, wrong: TriangleAlert, empty: CircleDashed, w
 const stateNames = { right: "Correct", wrong: "Wrong", empty: "Empty", waits: "Must wait" } as const;
 
 interface RecommendationsProps {
-  readonly window: ShopWindow;
+  readonly window: RecommendationList;
   readonly sentence: string;
   readonly reason: string | undefined;
-  /** True if whether the customer must wait depends on messages in flight. */
+  /** True if whether the client must wait depends on messages in flight. */
   readonly isUnsure: boolean;
 }
 
@@ -114,8 +115,8 @@ function Recommendations({ window, sentence, reason, isUnsure }: Recommendations
   const Sign = STATE_ICONS[state];
   const name = state === "waits" && isUnsure ? "May have to wait" : stateNames[state];
   return (
-    <section aria-labelledby="shop-like">
-      <h3 id="shop-like">You might also like</h3>
+    <section aria-labelledby="recommendations">
+      <h3 id="recommendations">You might also like</h3>
       <p className={state === "wrong" ? "line baseline pad-y-1 warning" : "line baseline pad-y-1"}>
         <Sign className="sign" size={16} aria-hidden="true" />
         <span>
@@ -129,7 +130,7 @@ function Recommendations({ window, sentence, reason, isUnsure }: Recommendations
           {state === "waits" ? "Results appear once the search returns." : "Nothing to show here right now."}
         </p>
       ) : (
-        <ul className="shop-cards rows pad-y-1" aria-label="You might also like">
+        <ul className="product-cards rows pad-y-1" aria-label="You might also like">
           {cards.map((card) => (
             <Card key={card.item.id} card={card} />
           ))}
@@ -161,7 +162,7 @@ interface ProductProps {
 function Product({ item, unpriced, standing }: ProductProps) {
   const { payload } = item;
   return (
-    <article className="shop-product rows gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
+    <article className="product-summary rows gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
       <ProductTile payload={payload} />
       <div>
         <p className="small quiet breaks">{formatProductCategory(payload)}</p>
@@ -175,24 +176,24 @@ function Product({ item, unpriced, standing }: ProductProps) {
 }
 
 /** The choice of the displayed product: from a list, or for loaded vectors by a part of its text or id. */
-function ProductChooser({ shop, product }: { readonly shop: ShopPanelData; readonly product: Item }) {
+function ProductChooser({ page, product }: { readonly page: ResultPageData; readonly product: Item }) {
   const { store } = useServices();
   const dataset = useView(selectDataset);
   const receipts = useView((state) => state.receipts);
   if (isImportedDataset(dataset)) {
-    const choose = (id: string) => store.setState({ shopItem: findImportedItem(dataset, id, receipts) });
+    const choose = (id: string) => openResult({ store }, findImportedItem(dataset, id, receipts));
     return <RowFinder data={dataset} label="Product" showsFirst={false} onChoose={({ id }) => choose(id)} />;
   }
   return (
     <SelectField
       label="Product"
       value={product.id}
-      choices={(shop.items.some(({ id }) => id === product.id) ? shop.items : [product, ...shop.items]).map(
+      choices={(page.items.some(({ id }) => id === product.id) ? page.items : [product, ...page.items]).map(
         ({ id, payload }) => ({ value: id, label: payload.name }),
       )}
       row
-      onChoose={(id) => store.setState({ shopItem: shop.items.find((item) => item.id === id) ?? product })}
-      onOpen={shop.refresh}
+      onChoose={(id) => openResult({ store }, page.items.find((item) => item.id === id) ?? product)}
+      onOpen={page.refresh}
     />
   );
 }
@@ -205,7 +206,7 @@ function sourceLabel(source: Address): string {
 function useSource() {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.config?.workload.clients ?? 0);
-  const chosen = useView(({ watched }) => watched?.server ?? watched?.shop);
+  const chosen = useView(({ search }) => search.replicaId ?? search.clientId);
   const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
   const source = choices.find((known) => known === chosen) ?? choices[0];
   const asked = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
@@ -227,7 +228,7 @@ function useClientComparison(
   return { ...comparison, answers };
 }
 
-const EMPTY_RESULTS: ShopWindow = {
+const EMPTY_RESULTS: RecommendationList = {
   state: "empty",
   cards: [],
   missing: [],
@@ -238,23 +239,24 @@ const EMPTY_RESULTS: ShopWindow = {
   lost: [],
 };
 
-export default function ShopPanel() {
+export default function ResultPage() {
   const { store } = useServices();
-  const shop = useShop();
+  const page = useResultPage();
   const k = useView((state) => state.config?.workload.k ?? 5);
   const { choices, source, asked, replica } = useSource();
   const part = useView(({ sharded }) => sharded?.shown);
-  const { product } = shop;
-  const comparison = useClientComparison(shop.comparison, asked?.replicaId);
+  const { product } = page;
+  const comparison = useClientComparison(page.comparison, asked?.replicaId);
   const chooseSource = (value: string): void => {
     const next = choices.filter((choice) => String(choice) === value);
-    store.setState(({ watched }) => ({
-      watched: { ...watched, shop: next.find(isClient) ?? watched?.shop, server: next.find(isReplica) },
-    }));
+    updateSearch(
+      { store },
+      { clientId: next.find(isClient) ?? store.getState().search.clientId, replicaId: next.find(isReplica) },
+    );
   };
-  if (shop.problem !== undefined) return <p className="rows quiet starts pad-y-2">{shop.problem}</p>;
+  if (page.problem !== undefined) return <p className="rows quiet starts pad-y-2">{page.problem}</p>;
   if (product === undefined || comparison === undefined || source === undefined) {
-    return <p className="rows quiet starts pad-y-2">Loading the shop…</p>;
+    return <p className="rows quiet starts pad-y-2">Loading…</p>;
   }
   const now =
     replica === undefined ? EMPTY_RESULTS : buildRecommendations(comparison, replica.replicaId, product.id, k);
@@ -267,7 +269,7 @@ export default function ShopPanel() {
     <div className="rows gap-3 one-column pad-y-1">
       {part === undefined ? null : (
         <p className="note">
-          Shard {shardName(part)} holds these products. A customer sees the best results from all shards.
+          Shard {shardName(part)} holds these products. A client sees the best results from all shards.
         </p>
       )}
       <SelectField label="Preview from" value={String(source)} choices={options} row onChoose={chooseSource} />
@@ -283,7 +285,7 @@ export default function ShopPanel() {
         reason={replica === undefined || waits ? undefined : asked?.reason}
         isUnsure={asked?.waits === "perhaps"}
       />
-      <ProductChooser shop={shop} product={product} />
+      <ProductChooser page={page} product={product} />
       <SearchStats />
     </div>
   );

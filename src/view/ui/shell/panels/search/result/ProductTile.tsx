@@ -1,9 +1,9 @@
 /** A tile with a product's picture, colour or initials, and helpers for its captions. */
 
-import type { ItemPayload } from "../../../../../model/protocol/item.ts";
-import { formatPrice } from "../../../../store/format.ts";
-import { findProductImage } from "../../../drawing/productImages/findProductImage.ts";
-import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
+import type { ItemPayload } from "../../../../../../model/protocol/item.ts";
+import { formatPrice } from "../../../../../store/format.ts";
+import { findProductImage } from "../../../../drawing/productImages/findProductImage.ts";
+import { ProductImage } from "../../../../drawing/productImages/ProductImage.tsx";
 
 const DIGITS = 3;
 
@@ -25,13 +25,13 @@ export function tileText({ kind, name }: ItemPayload): string {
 export function ProductTile({ payload }: { readonly payload: ItemPayload }) {
   if (findProductImage(payload) !== undefined)
     return (
-      <span className="shop-tile quiet">
+      <span className="product-tile quiet">
         <ProductImage payload={payload} />
       </span>
     );
   const background = payload.kind === "colour" ? payload.hex : undefined;
   return (
-    <span className="shop-tile centre frame strong quiet rows gap-0" style={{ background }} aria-hidden="true">
+    <span className="product-tile centre frame strong quiet rows gap-0" style={{ background }} aria-hidden="true">
       {background === undefined ? tileText(payload) : null}
     </span>
   );
