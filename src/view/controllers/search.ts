@@ -6,11 +6,13 @@ import { getLoadedDataset, isDatasetInMemory } from "../../data/loadedDatasets.t
 import { searchTextField } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { Item } from "../../model/protocol/item.ts";
+import type { UserSearch } from "../../model/protocol/requests/receipt.ts";
 import { findBackloggedWrite, isSlow } from "../narration/replication/backlogStories.ts";
 import { selectStory } from "../narration/selectStory.ts";
 import { createStoryContext } from "../narration/storyContext.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { isLessonOpen } from "../store/lessons/lessonProgress.ts";
+import { searchCommandToQuery } from "../store/lessons/lessonSearches.ts";
 import { predictRead } from "../store/search/readPrediction.ts";
 import { areResultsWithheld, isSearchOpen, selectSearchingClient } from "../store/search/searchPanel.ts";
 import type { SearchState } from "../store/search/searchState.ts";
@@ -62,8 +64,10 @@ export function showSearch(services: Services, changes: Partial<SearchState> = {
   services.store.getState().setPanel("search");
 }
 
+/** Only an item from the list of results belongs to the sent search. */
 export function openResult(services: Services, item: Item | undefined): void {
-  showSearch(services, { page: "item", item });
+  const { page, sent } = services.store.getState().search;
+  showSearch(services, { page: "item", item, sent: page === "results" ? sent : undefined });
 }
 
 /** Closes the side panel, and forgets whose search it showed. */
@@ -163,8 +167,8 @@ export async function searchOnReplica(services: AppServices, replicaId: ReplicaI
 
 /**
  * Sends the query from a simulated client, so that the search is part of the run, takes virtual time and can fail.
- * With shards, the page returns to the overview and a paused run resumes, because the overview has no preview to show
- * meanwhile. Without shards the run stays paused, so that the user can step through the search.
+ * With shards, the page returns to the overview, which does not draw the search's messages, so a paused run resumes.
+ * Without shards the run stays paused, so that the user can step through the search.
  */
 export async function sendSearch(services: AppServices): Promise<void> {
   const { store, session } = services;
@@ -183,4 +187,21 @@ export async function sendSearch(services: AppServices): Promise<void> {
     updateSearch(services, { page: "results", clientId: client, replicaId: undefined, sent });
     if (state.sharded !== undefined && !playing) await session.play();
   });
+}
+
+/** Shows a search that was sent earlier, under its own query. */
+export async function showSentSearch(services: AppServices, search: UserSearch): Promise<void> {
+  const { clientId, askedAt: at, requestId } = search;
+  const { searches, notify } = services.store.getState();
+  const laterCount = searches.filter((one) => one.clientId === clientId && one.askedAt === at).indexOf(search);
+  const { inputs } = await services.session.inputs();
+  const command = inputs.commands
+    .flatMap(({ command, at: sentAt }) =>
+      sentAt === at && command.kind === "search" && command.client === clientId ? command : [],
+    )
+    .at(-1 - laterCount);
+  if (command === undefined) return notify("The run did not record the query of this search.");
+  const query = searchCommandToQuery(command);
+  setQuery(services, query);
+  showSearch(services, { clientId, replicaId: undefined, sent: { clientId, at, requestId, label: query.label } });
 }

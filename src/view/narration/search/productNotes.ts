@@ -40,10 +40,10 @@ function describeLostUpdate({ item, now }: MarkedResult): Note {
 
 /** The note for a product; undefined when the client sees its true state. */
 export function getProductNote(product: MarkedResult): Note | undefined {
-  const { mark, isShown, insteadOf, hasOlder } = product;
+  const { mark, isShown, isSubstitute, hasOlder } = product;
   switch (mark) {
     case undefined:
-      return insteadOf === undefined ? undefined : { words: `instead of the ${insteadOf.payload.name}` };
+      return isSubstitute ? { words: "shown instead" } : undefined;
     case "missing":
       return { words: hasOlder ? "only a stale version here" : "missing here" };
     case "unsearchable":

@@ -17,6 +17,10 @@ export interface MarkedResult {
   readonly item: Item;
   /** False for a product that is missing in the answer. */
   readonly isShown: boolean;
+  /** The similarity of `item` to the query. */
+  readonly score: number;
+  /** The similarity of the latest version, if that belongs in the answer. */
+  readonly trueScore: number | undefined;
   readonly mark: SearchMark | undefined;
   /** The true state of a product that is wrong; undefined when it was deleted. */
   readonly now: ItemPayload | undefined;
@@ -24,8 +28,8 @@ export interface MarkedResult {
   readonly awaited: Version | undefined;
   /** True if the replica has only an older version, which is too far from the query to be returned. */
   readonly hasOlder: boolean;
-  /** The missing product whose place this one takes; undefined if this product belongs here, or is itself wrong. */
-  readonly insteadOf: Item | undefined;
+  /** True for a correct product that is in the answer only because another one is missing. */
+  readonly isSubstitute: boolean;
 }
 
 export interface MarkedResults {
@@ -67,8 +71,9 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
   const absent = judged.filter(({ cell }) => cell.rank === undefined && cell.mark !== undefined);
   const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
   const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
-  /** The missing products whose places are still free. Each product that only moved up takes one of them. */
-  const free = absent.map(({ row }) => row.item);
+  const substitutes = shown
+    .filter(({ row, cell }) => row.rank === undefined && cell.mark === undefined)
+    .slice(0, absent.length);
   const products = insertMissing(shown, absent).map(({ row, cell }): MarkedResult => {
     const { mark } = cell;
     const standing = standings.get(row.item.id);
@@ -76,11 +81,13 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
     return {
       item: (isShown ? held.get(row.item.id) : undefined) ?? row.item,
       isShown,
+      score: cell.score ?? row.score,
+      trueScore: row.rank === undefined ? undefined : row.score,
       mark,
       now: mark === undefined || mark === "unconfirmed" ? undefined : standing?.payload,
       awaited: mark !== undefined && FIXED_BY_CATCH_UP.has(mark) ? standing?.version : undefined,
       hasOlder: !isShown && answer.older?.includes(row.item.id) === true,
-      insteadOf: isShown && mark === undefined && row.rank === undefined ? free.shift() : undefined,
+      isSubstitute: substitutes.some((one) => one.row === row),
     };
   });
   const [column] = columns;

@@ -19,8 +19,9 @@ export function selectSearchingClient({ clients, search }: ViewState): ClientId 
 }
 
 /** The request that the panel shows instead of a preview. Undefined while the playhead is before it. */
-export function selectSentSearch({ searches, search }: ViewState): UserSearch | undefined {
-  return searches.find(({ clientId, askedAt }) => clientId === search.sent?.clientId && askedAt === search.sent.at);
+export function selectSentSearch({ searches, search: { sent } }: ViewState): UserSearch | undefined {
+  const simultaneous = searches.filter(({ clientId, askedAt }) => clientId === sent?.clientId && askedAt === sent.at);
+  return simultaneous.find(({ requestId }) => requestId === sent?.requestId) ?? simultaneous[0];
 }
 
 export function areResultMarksHidden({ search }: ViewState): boolean {
@@ -37,4 +38,14 @@ export function areResultsWithheld(state: ViewState): boolean {
 export function isPreviewShown(state: ViewState): boolean {
   const isOpen = isSearchOpen(state) && state.search.page !== "item" && !isShardOverview(state);
   return isOpen && !areResultsWithheld(state) && selectSentSearch(state) === undefined;
+}
+
+/** True while the panel shows its search field, which a result's page does not have. */
+export function hasPanelField(state: ViewState): boolean {
+  return isSearchOpen(state) && state.search.page !== "item";
+}
+
+/** The id of the result that is marked on the map, until the query changes. */
+export function selectMarkedResult({ mapMark, query }: ViewState): string | undefined {
+  return mapMark?.query === query.vector ? mapMark?.itemId : undefined;
 }

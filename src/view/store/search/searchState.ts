@@ -1,13 +1,17 @@
 /** What the search panel shows for the query. `controllers/search.ts` changes it. */
+
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Item, ItemPayload } from "../../../model/protocol/item.ts";
+import type { RequestId } from "../../../model/protocol/replication/log.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 
 /** A search that a client sent at time `at`. */
 export interface SentSearchState {
   readonly clientId: ClientId;
   readonly at: Micros;
+  /** Tells apart the searches that a client sent while the run was paused. Defaults to the last of them. */
+  readonly requestId?: RequestId;
   readonly label: string;
   /** With shards, the answer once it is complete. It is kept here because frames have only the last few. */
   readonly answer?: MergedAnswer | undefined;
@@ -27,6 +31,13 @@ export interface SearchState {
   readonly lesson?: { readonly hidesMarks: boolean };
   /** The product that a lesson asks about, as this client wrote it. The panel shows a gap if the results omit it. */
   readonly sought?: { readonly id: string; readonly payload: ItemPayload; readonly note: string } | undefined;
+}
+
+/** Why the open result has its rank. */
+export interface ResultStory {
+  readonly sentence: string;
+  readonly reason: string;
+  readonly isWrong: boolean;
 }
 
 export const INITIAL_SEARCH: SearchState = { page: "results" };

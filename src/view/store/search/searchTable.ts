@@ -37,6 +37,8 @@ export interface SearchCell {
   readonly alive: boolean;
   /** Rank of the item in the answer, from 1; undefined when the answer does not contain it. */
   readonly rank: number | undefined;
+  /** The similarity of the replica's own version, if the answer contains it. */
+  readonly score?: number;
   readonly mark: SearchMark | undefined;
   /** Number of ranks below the true rank; negative above it, and 0 for an item without a true rank. */
   readonly shift: number;
@@ -50,6 +52,8 @@ type SearchFaults = Readonly<Record<SearchMark | "moved", number>>;
 /** One item, with a cell for each replica. */
 export interface SearchRow {
   readonly item: Item;
+  /** The similarity of `item` to the query. */
+  readonly score: number;
   /** The true rank, from 1; undefined for an item that does not belong to the answer. */
   readonly rank: number | undefined;
   readonly cells: readonly SearchCell[];
@@ -122,7 +126,15 @@ function cellOf(
   const shift = trueRank === undefined ? 0 : place.rank - trueRank;
   const mark = classifyReturnedItem(place.found, standing, answer);
   // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
-  return { replicaId, alive, rank: place.rank, mark, shift, moved: place.moved && shift !== 0 };
+  return {
+    replicaId,
+    alive,
+    rank: place.rank,
+    score: place.found.score,
+    mark,
+    shift,
+    moved: place.moved && shift !== 0,
+  };
 }
 
 /** The reason why an item of the true answer is missing. "lost" and "missing": the replica lacks its right version. */
@@ -270,7 +282,7 @@ export function buildSearchTable(comparison: SearchComparison): SearchTable {
       trueRank: rank,
       standing: getGroundTruth(standings, item, rank !== undefined),
     };
-    return { item, rank, cells: placed.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
+    return { item, score, rank, cells: placed.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
   };
   const rows = truth.map((neighbour, at) => rowOf(neighbour, at + 1));
   const strangers = findUnexpectedItems(comparison).map((neighbour) => rowOf(neighbour, undefined));

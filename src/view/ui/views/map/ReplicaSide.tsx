@@ -1,9 +1,11 @@
 /** One replica's half of the comparison: its name, its index, the picture of its search, and the result in words. */
+
 import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
 import type { SearchRoute, Target } from "../../../layout/search/searchTarget.ts";
 import { shownName } from "../../../names/shownNames.ts";
+import { formatSimilarity } from "../../../narration/search/similarityText.ts";
 import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { summarizeSearchFaults } from "../../../store/search/searchTable.ts";
 import { useEqualView, useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -13,7 +15,7 @@ import { MemberGlyph } from "../parts/compactCluster/MemberGlyph.tsx";
 import { explainMissingPath, PathSteps, summarizePath } from "../parts/search/PathSteps.tsx";
 import { IndexIndicator } from "./IndexIndicator.tsx";
 import { SearchCost } from "./SearchCost.tsx";
-import { formatSimilarity, type GraphLink, TargetFigure } from "./TargetFigure.tsx";
+import { type GraphLink, TargetFigure } from "./TargetFigure.tsx";
 import { describeItemMark } from "./TargetMarks.tsx";
 import type { Playback } from "./useHops.ts";
 
@@ -43,7 +45,7 @@ function isDeadEnd({ path, items }: ReplicaSearch): boolean {
 }
 
 function describeRoute({ stops }: SearchRoute, target: Target): string {
-  const [start, end] = [stops[0], stops.at(-1)].map((stop) => formatSimilarity(stop?.score ?? 0, target));
+  const [start, end] = [stops[0], stops.at(-1)].map((stop) => formatSimilarity(stop?.score ?? 0, target.decimals));
   return stops.length === 1 ? `Similarity ${end} at the start.` : `Similarity goes from ${start} to ${end}.`;
 }
 
@@ -161,7 +163,7 @@ export function ReplicaSide({
         {isOver || start === undefined ? null : (
           <p className="quiet">
             {name}’s search starts at {startName === "" ? "an item" : <b className="ink">{startName}</b>}, with
-            similarity {formatSimilarity(start.score, target)}.
+            similarity {formatSimilarity(start.score, target.decimals)}.
           </p>
         )}
       </div>

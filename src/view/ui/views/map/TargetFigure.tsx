@@ -1,4 +1,5 @@
 /** Draws one replica's search on a target: its items, its path, the links that it checked, and its results. */
+
 import { line, pairs } from "d3";
 import { type ReactNode, useMemo } from "react";
 import type { PathNode } from "../../../../model/protocol/search/indexReports.ts";
@@ -10,6 +11,7 @@ import {
   toPixels,
   traceSpiral,
 } from "../../../layout/search/searchTarget.ts";
+import { formatSimilarity } from "../../../narration/search/similarityText.ts";
 import type { MarkedItem } from "../../../store/search/searchPair.ts";
 import { describeItemMark, getItemShape, Mark } from "./TargetMarks.tsx";
 import { type BoxSize, useBoxSize } from "./useBoxSize.ts";
@@ -27,13 +29,6 @@ const drawCurve = line<Point>(
   ({ x }) => x,
   ({ y }) => y,
 ).digits(1);
-
-export function formatSimilarity(score: number, { decimals }: Target): string {
-  return score
-    .toFixed(decimals)
-    .replace(/^-(?=0\.0+$)/, "")
-    .replace("-", "−");
-}
 
 interface HopProps {
   readonly curve: readonly Point[];
@@ -209,7 +204,7 @@ export function TargetFigure({
             key={item.id}
             shape={getItemShape(item)}
             item={item.id}
-            title={`${item.name}: ${describeItemMark(item)}, similarity ${formatSimilarity(item.score, target)}`}
+            title={`${item.name}: ${describeItemMark(item)}, similarity ${formatSimilarity(item.score, target.decimals)}`}
             {...locate(item)}
             size={markSize}
           />

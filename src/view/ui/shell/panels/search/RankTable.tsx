@@ -5,11 +5,10 @@
 
 import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
-import type { Item } from "../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { setQuery } from "../../../../controllers/search.ts";
-import { createSimilarItemsQuery } from "../../../../controllers/searchQueries.ts";
+import { openResult } from "../../../../controllers/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
+import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import {
   buildSearchTable,
   describeHiddenRows,
@@ -65,7 +64,9 @@ function Mark({ cell, why }: CellProps) {
   );
 }
 
-function Cell({ cell, why }: CellProps) {
+/** Shows the replica's own similarity where it differs from the row's. */
+function Cell({ cell, why, rowScore }: CellProps & { readonly rowScore: number }) {
+  const similarity = formatSimilarity(cell.score ?? rowScore);
   if (!cell.alive) {
     return (
       <td className="search-cell to-middle quiet">
@@ -79,24 +80,27 @@ function Cell({ cell, why }: CellProps) {
       <Mark cell={cell} why={why} />
       <Move {...cell} />
       {cell.mark === undefined ? null : <span className="only-read"> {MARK_NAMES[cell.mark]}</span>}
+      {similarity === formatSimilarity(rowScore) ? null : (
+        <span className="block strong ink">
+          <span className="only-read">, similarity</span> {similarity}
+        </span>
+      )}
     </td>
   );
 }
 
-function ItemName({ item }: { readonly item: Item }) {
+function ItemName({ row: { item, score } }: { readonly row: SearchRow }) {
   const services = useServices();
   return (
-    <button
-      type="button"
-      className="search-item row wide ink"
-      onClick={() => setQuery(services, createSimilarItemsQuery(item))}
-    >
+    <button type="button" className="search-item row wide ink" onClick={() => openResult(services, item)}>
       <Swatch payload={item.payload} />
-      <span className="breaks">
+      <span className="breaks grow narrow">
         {item.payload.name}
         <FollowedTag id={item.id} />
+      </span>{" "}
+      <span className="quiet unbroken pad-x-1">
+        <span className="only-read">similarity</span> {formatSimilarity(score)}
       </span>
-      <span className="only-read">: find similar items</span>
     </button>
   );
 }
@@ -114,14 +118,19 @@ function Row({ row, isStacked, comparison }: RowProps) {
   const pointing = useItemHighlight(row.item.id);
   const feed = useView((state) => (row.cells.some(({ mark }) => mark === "lost") ? state.feed : NO_FEED));
   const cells = row.cells.map((cell) => (
-    <Cell key={cell.replicaId} cell={cell} why={findWhyQuestion(comparison, cell, row.item.id, feed)} />
+    <Cell
+      key={cell.replicaId}
+      cell={cell}
+      rowScore={row.score}
+      why={findWhyQuestion(comparison, cell, row.item.id, feed)}
+    />
   ));
   if (!isStacked) {
     return (
       <tr {...pointing}>
         <td className="faint pad-x-1">{row.rank}</td>
         <th className="search-name plain" scope="row">
-          <ItemName item={row.item} />
+          <ItemName row={row} />
         </th>
         {cells}
       </tr>
@@ -133,7 +142,7 @@ function Row({ row, isStacked, comparison }: RowProps) {
         <th className="search-name plain" scope="row" colSpan={row.cells.length + 2}>
           <div className="row">
             <span className="faint">{row.rank}</span>
-            <ItemName item={row.item} />
+            <ItemName row={row} />
           </div>
         </th>
       </tr>
@@ -156,7 +165,9 @@ function Head({ columns, outOf, isNarrow }: HeadProps) {
     <thead>
       <tr>
         <th className="plain faint" colSpan={2} scope="col">
-          {isNarrow ? "top" : "correct top"} {outOf}
+          <span className="row apart">
+            {isNarrow ? "top" : "correct top"} {outOf} {isNarrow ? null : <span className="pad-x-1">similarity</span>}
+          </span>
         </th>
         {columns.map(({ replicaId, alive }) => (
           <th key={replicaId} className="search-cell strong to-middle" scope="col">
@@ -247,7 +258,10 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
         )}
       </table>
       <SearchLegend marks={marks} moves={table} answering={answering} asked={columns.length} />
-      <p className="note pad-y-1">Ranked by {similarity}. Click an item to find similar ones.</p>
+      <p className="note pad-y-1">
+        Ranked by {similarity}. A number under a rank is that replica’s own similarity. Choose an item to see its
+        vector.
+      </p>
     </>
   );
 }

@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ClusterConfig } from "../../../../../model/protocol/config/config.ts";
-import type { UserSearch } from "../../../../../model/protocol/requests/receipt.ts";
-import { openResult, showSearch } from "../../../../controllers/search.ts";
+import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
+import { openResult, showSentSearch } from "../../../../controllers/search.ts";
 import { describeSimilarityMetric } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeSearchOutcome, describeSearchQuality } from "../../../../narration/search/clientSearchText.ts";
@@ -26,12 +26,10 @@ import "./rankTable.css";
 const HnswSearchPath = lazyComponent("The search path", () => import("./HnswSearchPath.tsx"));
 
 function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactNode {
-  const { store } = useServices();
+  const services = useServices();
   const searches = useView((state) => state.searches);
   const policy = useAnsweringReplica(useView(selectSearchingClient));
   if (policy === undefined) return null;
-  const show = ({ clientId, askedAt }: UserSearch): void =>
-    showSearch({ store }, { clientId, sent: { clientId, at: askedAt, label: "" } });
   return (
     <Section title="Client">
       <ClientField />
@@ -41,7 +39,7 @@ function ClientSection({ cluster }: { readonly cluster: ClusterConfig }): ReactN
         <ol className="rows" aria-label="Client searches, newest first">
           {searches.map((search) => (
             <li key={search.requestId}>
-              <LinkButton onPress={() => show(search)}>
+              <LinkButton onPress={() => notifyOnError(services, () => showSentSearch(services, search))}>
                 {shownName(search.clientId)} at {formatClock(search.askedAt)}
               </LinkButton>
               : {describeSearchOutcome(search)} {describeSearchQuality(search)}

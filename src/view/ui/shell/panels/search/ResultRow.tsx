@@ -1,6 +1,8 @@
 /** The parts that previews and sent searches share: a product's row, and the line that names the results' source. */
+
 import type { ReactNode } from "react";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
+import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
 import { FollowedTag } from "./FollowedResult.tsx";
@@ -17,30 +19,54 @@ interface ResultRowProps {
   readonly score?: number | undefined;
   /** A price or a tag at the end of the row. */
   readonly value?: ReactNode;
-  /** A line below the name that says what is wrong. */
+  /** What is wrong, beside the similarity. */
   readonly note?: ReactNode;
   readonly onPress?: (() => void) | undefined;
 }
 
-export function ResultRow({ id, name, payload, isAbsent, isWrong, value, note, onPress }: ResultRowProps): ReactNode {
+/** The bar runs from 0 to 1. A missing result has the similarity that it should have had. */
+function Similarity({ score }: { readonly score: number }): ReactNode {
+  return (
+    <span className="result-similarity quiet unbroken">
+      <span className="result-bar" aria-hidden="true">
+        <span style={{ width: `${100 * Math.max(0, score)}%` }} />
+      </span>
+      <span className="result-measure only-read">similarity </span>
+      {formatSimilarity(score)}
+    </span>
+  );
+}
+
+export function ResultRow({
+  id,
+  name,
+  payload,
+  isAbsent,
+  isWrong,
+  score,
+  value,
+  note,
+  onPress,
+}: ResultRowProps): ReactNode {
   const Row = onPress === undefined ? "div" : "button";
   return (
-    <li className="line line-above" {...useItemHighlight(id)}>
+    <li className="line line-above" data-noted={note === undefined ? undefined : ""} {...useItemHighlight(id)}>
       <Row
         type={onPress && "button"}
-        className="result row wide ink"
+        className="result wide ink"
         data-absent={isAbsent ? "" : undefined}
         onClick={onPress}
       >
         {payload === undefined ? null : <ProductImage payload={payload} />}
-        <span className="grow narrow breaks">
-          <span className={`result-name block ${isWrong ? "strong" : ""}`}>
-            {name}
-            <FollowedTag id={id} />
-          </span>{" "}
-          {note === undefined ? null : <span className="result-note block">{note}</span>}
+        <span className={`result-name breaks ${isWrong ? "strong" : ""}`}>
+          {name}
+          <FollowedTag id={id} />
         </span>{" "}
-        {value === undefined ? null : <span className="quiet unbroken">{value}</span>}
+        {value ? <span className="result-value quiet unbroken">{value}</span> : null}{" "}
+        <span className="result-details">
+          {score === undefined ? null : <Similarity score={score} />}{" "}
+          {note === undefined ? null : <span className="result-note breaks">{note}</span>}
+        </span>
       </Row>
     </li>
   );

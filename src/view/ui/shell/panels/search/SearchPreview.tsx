@@ -7,6 +7,7 @@ import { shownName } from "../../../../names/shownNames.ts";
 import type { PreviewContext } from "../../../../narration/search/previewStories.ts";
 import { formatProductValue, getProductNote } from "../../../../narration/search/productNotes.ts";
 import { describePreview } from "../../../../narration/search/searchSourceText.ts";
+import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import type { MarkedResult } from "../../../../store/search/markedResults.ts";
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
@@ -29,9 +30,9 @@ interface ProductProps {
 
 function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
   const { store } = useServices();
-  const { item, now, isShown, mark, awaited } = product;
+  const { item, now, isShown, mark, awaited, score, trueScore = score } = product;
   const price = isShown ? formatProductValue(item.payload) : "";
-  const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown };
+  const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
   const open = (): void => openResult({ store }, item);
   const write = awaited && <AwaitedWrite version={awaited} />;
@@ -48,9 +49,11 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
   const note = mark === "lost" && isAtRisk ? { words: "its latest write is at risk" } : getProductNote(product);
   const isWrong = mark !== undefined && mark !== "unconfirmed";
   const style = !isWrong ? "quiet" : mark === "lost" && !isAtRisk ? "lost strong" : "flagged";
+  const correction =
+    formatSimilarity(trueScore) === formatSimilarity(score) || !isWrong ? "" : `now ${formatSimilarity(trueScore)}`;
   const words = note && (
     <>
-      <span className={style}>{note.words}</span> {note.value} {write}
+      <span className={style}>{note.words}</span> {note.value ?? correction} {write}
     </>
   );
   return <ResultRow {...row} isWrong={isWrong} value={price} note={words} onPress={open} />;

@@ -2,16 +2,14 @@
 
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import { initialItemPayload } from "../../../../../data/itemNames.ts";
 import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
-import { updateSearch } from "../../../../controllers/search.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { openResult, updateSearch } from "../../../../controllers/search.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,
   describeSearchRouting,
 } from "../../../../narration/search/clientSearchText.ts";
-import { describeHitFault } from "../../../../narration/search/productNotes.ts";
+import { describeHitFault, formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import type { LaneSeries } from "../../../../store/runState.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
@@ -35,13 +33,21 @@ interface HitProps {
 }
 
 function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
-  const { id, name, fault, isLost } = hit;
-  const payload = initialItemPayload(useView(selectDataset), id);
+  const services = useServices();
+  const { id, name, score, item, now, fault, isLost } = hit;
   const isAtRisk = useView(({ lanes }) => isLost === true && wasAtRisk(lanes, search, id));
   const isWrong = fault !== undefined && fault !== "unconfirmed";
   const style = !isWrong ? "quiet" : isLost && !isAtRisk ? "lost strong" : "flagged";
-  const note = fault && <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>;
-  return <ResultRow id={id} name={name} payload={payload} isAbsent={isAbsent} isWrong={isWrong} note={note} />;
+  const price = item === undefined || isAbsent ? "" : formatProductValue(item.payload);
+  const current = now === undefined ? "" : formatProductValue(now);
+  const note = fault && (
+    <>
+      <span className={style}>{isAtRisk ? "at risk" : describeHitFault(hit)}</span>
+      {current === "" || current === price ? "" : ` should be ${current}`}
+    </>
+  );
+  const row = { id, name: item?.payload.name ?? name, payload: item?.payload, score, isAbsent, isWrong, note };
+  return <ResultRow {...row} value={price} onPress={item && (() => openResult(services, item))} />;
 }
 
 export function SentSearch({ search }: { readonly search: UserSearch }): ReactNode {
@@ -69,9 +75,11 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
       </p>
       {neighbours.length + missing.length === 0 ? null : (
         <ol className="results column" aria-label="Results">
-          {[...neighbours, ...missing].map((hit, at) => (
-            <Hit key={`${hit.id} ${hit.fault}`} hit={hit} search={search} isAbsent={at >= neighbours.length} />
-          ))}
+          {[...neighbours, ...missing]
+            .sort((a, b) => b.score - a.score)
+            .map((hit) => (
+              <Hit key={`${hit.id} ${hit.fault}`} hit={hit} search={search} isAbsent={missing.includes(hit)} />
+            ))}
         </ol>
       )}
       <p className="note pad-y-1">
