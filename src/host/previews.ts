@@ -15,10 +15,12 @@ import { buildShardedFrame } from "../model/shards/shardedFrame.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
 import type { ShownPosition } from "./diagramQueries.ts";
 import { HostedRun } from "./hostedRun.ts";
+import { HostedShardedRun } from "./hostedShardedRun.ts";
 import type { ShownMoment } from "./itemFollower.ts";
 import { searchPair } from "./pairedSearch.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
+import { findResultVectors } from "./resultVectors.ts";
 import { planReplay, RunNavigator } from "./runNavigator.ts";
 import { compareSearch } from "./searchComparison.ts";
 
@@ -85,10 +87,11 @@ async function createHistoryQueries(
 }
 
 /** Searches the replicas in this thread, without handing them to the host. */
-function createSearchQueries(run: HostedRun): Pick<RunQueryHandlers, "search" | "pairedSearch"> {
+function createSearchQueries(run: HostedRun): Pick<RunQueryHandlers, "search" | "pairedSearch" | "resultVectors"> {
   return {
     search: (query, k) => compareSearch(run.state, run, query, k),
     pairedSearch: (replicas, queries, k) => searchPair(run, replicas, queries, k),
+    resultVectors: async (question) => findResultVectors(run, question),
   };
 }
 
@@ -107,6 +110,10 @@ export async function computePreview(
   const shown = { inputs, shard, moment: { at, events: run.totalEvents, hash: run.hash() } };
   if (run instanceof ShardedRun) {
     const answers = await createHistoryQueries(request, place, clock);
+    if (request.span === undefined) {
+      const hosts = run.shards.map(() => host);
+      answers.shardSearch = new HostedShardedRun(hosts, { lookahead: true }, inputs, run).shardSearch;
+    }
     return { frame: { ...frame, ...buildShardedFrame(run.sharded, shard, 1, inputs.commands) }, shown, answers };
   }
   // A message diagram needs no searches, so release the run and the memory of its search indexes.

@@ -238,6 +238,14 @@ export class FakeSession implements ClusterSession, SessionActivity {
       };
     },
     itemCopies: async () => [],
+    resultVectors: async ({ query, item }) => ({
+      query,
+      shard: 0,
+      asked: { item, score: 1, status: "current" },
+      latest: undefined,
+      copies: [],
+      contrast: undefined,
+    }),
     itemHistory: async (id) => ({
       id,
       values: [undefined],
@@ -263,6 +271,8 @@ export class FakeSession implements ClusterSession, SessionActivity {
       discarded: 0,
       problem: "No backup has been taken yet.",
     }),
+    shardSearch: async () => undefined,
+    mergedItems: async () => undefined,
     items: async () => this.itemsNow,
     indexReport: async () => this.indexReportNow,
     searchPath: async () => this.searchPathNow,

@@ -532,3 +532,9 @@ export interface ShardedClusterFrame {
   /** The requests to all shards. A search of several shards counts once. */
   readonly requests: RequestsFrame;
 }
+
+/** The part of a frame that decides which replica answers a read. */
+export type ReadFacts = Pick<
+  Frame,
+  "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group" | "controller"
+>;

@@ -3,7 +3,9 @@
  * The true answer consists of the nearest items across all shards.
  */
 
-import { bestOfTruth, type GroundTruth } from "../observers/groundTruth.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import { bestOfTruth, type GroundTruth, nearestOfTruth } from "../observers/groundTruth.ts";
+import { RunMonitor } from "../observers/monitor.ts";
 import {
   type AnswererState,
   type AnswerSource,
@@ -14,6 +16,8 @@ import {
 } from "../observers/search/staleAnswers.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import type { Embedding, ItemPayload, Neighbour } from "../protocol/item.ts";
+import type { JudgedNeighbour } from "../protocol/search/searchComparison.ts";
+import { mergeNeighbours } from "../protocol/shards/mergeRules.ts";
 import type { FoundInShard, JudgedInShard, MergedAnswer, MissedNeighbour } from "../protocol/shards/shards.ts";
 
 /** The acknowledged items of one shard when a search was asked, and the comparison of the shard's answer with them. */
@@ -30,6 +34,22 @@ export interface ShardAnswerCheck {
 /** Finds the acknowledged items that a shard's answer should have; called when the shard is asked. */
 export function beginAnswerCheck(truth: GroundTruth, query: Embedding, k: number): ShardAnswerCheck {
   return { best: bestOfTruth(truth, query, k), k, stood: new Map(), answer: undefined, now: new Map() };
+}
+
+/** The `k` nearest acknowledged items across all shards, with their contents. Empty without monitors. */
+export function findBestItems(
+  clusters: readonly ClusterState[],
+  query: Embedding,
+  k: number,
+): readonly JudgedNeighbour[] {
+  const parts = clusters.map(({ monitor }, shard) => {
+    const nearest = monitor instanceof RunMonitor ? nearestOfTruth(monitor.truth, query, k) : [];
+    return {
+      shard,
+      neighbours: nearest.map(({ item, score }) => ({ id: item.id, version: item.version, score, item })),
+    };
+  });
+  return mergeNeighbours(parts, k);
 }
 
 /** Keeps an item's newest acknowledged version for the comparison; called just before a newer one is acknowledged. */

@@ -62,7 +62,7 @@ function listMarkedCommands(
 }
 
 /** A machine can get a new replica of a shard after it has lost one. The lost replica is then called "old m2". */
-function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
+export function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
   const lastHosts = machinesOfShard(table, shard).map((machine, slot) => {
     const id = replicaId(slot + 1);
     const last = healing.rebuilt.findLast((one) => one.shard === shard && (one.lost === id || one.copy === id));

@@ -17,6 +17,7 @@ import { healingTime } from "../protocol/config/effectiveConfig.ts";
 import type { ControllerGroupView } from "../protocol/controller/controller.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { RestartPlan } from "../protocol/membership/membership.ts";
+import type { JudgedNeighbour } from "../protocol/search/searchComparison.ts";
 import type { Rebuild, RebuildEvent } from "../protocol/shards/healing.ts";
 import { computePlacement, machinesOfShard, type PlacementTable } from "../protocol/shards/placement.ts";
 import type {
@@ -172,6 +173,8 @@ export interface ShardedState extends OmissionState {
   lastLacking: MergedAnswer | undefined;
   /** The newest ended search that a command sent. */
   lastCommanded?: MergedAnswer;
+  /** The true nearest items when a command last sent a search, and that search's number. Only the page reads them. */
+  commandedTruth?: { readonly number: number; readonly best: readonly JudgedNeighbour[] };
   served: ShardedSearchCounts;
   /** The account of whole searches. Each shard's monitor sees only its own part of a search. */
   readonly mergedRequests: RequestAccount;

@@ -261,7 +261,6 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
   return {
     selection: undefined,
-    heldAnswer: undefined,
     supposed: undefined,
     hovered: undefined,
     hoveredMessage: undefined,

@@ -9,15 +9,16 @@ import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/search/searchComparison.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardedClusterSize } from "../../model/protocol/shards/shardingCapacity.ts";
-import type { MachineId, MergedAnswer } from "../../model/protocol/shards/shards.ts";
+import type { MachineId } from "../../model/protocol/shards/shards.ts";
 import type { DrillResult } from "./drillResult.ts";
 import type { Lecture } from "./lessons/lectureState.ts";
 import type { LessonDraft } from "./lessons/lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessons/lessonProgress.ts";
 import type { WhatIfState } from "./lessons/whatIfState.ts";
 import { type OpenViews, withViews } from "./openViews.ts";
-import type { SearchState } from "./search/searchState.ts";
+import type { ResultStory, SearchState } from "./search/searchState.ts";
 import { INITIAL_SEARCH } from "./search/searchState.ts";
+import type { ShardPreview } from "./shards/shardPreview.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./timeline/branch.ts";
 import type { MainViewName } from "./views.ts";
 
@@ -200,8 +201,8 @@ export interface UiState extends OpenViews {
   readonly runBeforeDrill: SavedRun | undefined;
   /** The shard shown on the stage. Undefined in the overview of all shards. */
   readonly shard: number | undefined;
-  /** A search result that the shard map holds for a few seconds, so that there is time to read it. */
-  readonly heldAnswer: MergedAnswer | undefined;
+  /** The preview of `answeredQuery` across all shards, while the search panel or the map shows it. */
+  readonly shardPreview: ShardPreview | undefined;
   readonly supposed: HypotheticalChange | undefined;
   /** Functions that close the open menus, lists and dialogs, the topmost last. */
   readonly overlays: readonly (() => void)[];
@@ -215,6 +216,8 @@ export interface UiState extends OpenViews {
   readonly endsSteps: boolean;
   /** The visible story, for screen readers and exported images. */
   readonly shownStory: ShownStory | undefined;
+  /** Set while a result's page shows its vectors. */
+  readonly resultStory?: ResultStory | undefined;
   /** The heal time of the last conflict whose outcome the user has viewed. The story then moves on. */
   readonly seenConflict: Micros | undefined;
   /** True when single letters work as keyboard shortcuts. Otherwise only combinations with Ctrl or Cmd work. */
@@ -304,7 +307,7 @@ export const INITIAL_UI_STATE: UiState = {
   drillLink: undefined,
   runBeforeDrill: undefined,
   shard: undefined,
-  heldAnswer: undefined,
+  shardPreview: undefined,
   supposed: undefined,
   overlays: [],
   sheetOpen: false,

@@ -8,8 +8,10 @@ import {
   shardName,
 } from "../../../model/protocol/shards/shards.ts";
 import { formatList } from "../../store/format.ts";
+import { isShardPreview } from "../../store/shards/shownSearch.ts";
 import { spellNumber, spellQuantity } from "../storyPhrases.ts";
 import { describeShardResponses, RESULT_FAULT_TEXT } from "./shardedSearchText.ts";
+import { narrateShardPreview } from "./shardPreviewText.ts";
 
 /** One of the query's true nearest neighbours. */
 interface NearItem extends ItemInShard {
@@ -21,7 +23,7 @@ export interface ShardMapSearch {
   readonly answer: MergedAnswer;
   /** The indexes of the probed shards. With similarity sharding, the nearest comes first. */
   readonly asked: readonly number[];
-  /** False if `nprobe` has changed since the search ran. The other fields then predict what it would find now. */
+  /** False for a preview, or if `nprobe` has changed since the search ran. The other fields are then a prediction. */
   readonly isReal: boolean;
   /** The true nearest items, the nearest first; empty if they are unknown. */
   readonly nearest: readonly NearItem[];
@@ -58,7 +60,7 @@ export function analyzeShardedSearch(answer: MergedAnswer, nprobe: number | unde
   return {
     answer,
     asked,
-    isReal,
+    isReal: isReal && !isShardPreview(answer),
     nearest: truth.map(({ id, shard }) => ({ id, shard, fault: faultOf({ id, shard }) })),
   };
 }
@@ -79,7 +81,11 @@ export function describeNeighbourResult({ fault }: NearItem, { isReal }: ShardMa
 
 /** Words that say if the search asks the shard: "queried", "not queried", "would be queried". */
 export function describeShardProbe(shard: number, { asked, isReal, answer }: ShardMapSearch): string {
-  if (isReal && answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")) return "left out";
+  if (
+    (isReal || isShardPreview(answer)) &&
+    answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")
+  )
+    return "left out";
   const not = asked.includes(shard) ? "" : "not ";
   return isReal ? `${not}queried` : `would ${not}be queried`;
 }
@@ -147,6 +153,8 @@ export function formatShardMapTitle(search: ShardMapSearch): readonly [string, s
   const { asked, nearest, isReal, answer } = search;
   if (answer.outcome === "skipped") return ["The client skipped this search.", "It was overloaded."];
   const shards = capitalize(spellQuantity(asked.length, "shard"));
+  const story = isShardPreview(answer) ? narrateShardPreview(answer) : undefined;
+  if (story !== undefined) return [story.sentence, story.reason];
   if (nearest.length === 0) return [`${shards} queried.`, `${capitalize(describeShardResponses(answer))}.`];
   const away = nearest.filter(({ fault }) => fault !== undefined);
   const found = nearest.length - away.length;

@@ -1,14 +1,17 @@
 /** Describes the result of a scatter-gather search across shards. */
 import { capitalize, plural } from "../../../base/formatText.ts";
 import { between } from "../../../base/units.ts";
+import type { ItemPayload } from "../../../model/protocol/item.ts";
 import type { ClusterCapacity, ShardedClusterSize } from "../../../model/protocol/shards/shardingCapacity.ts";
 import {
+  type JudgedInShard,
   type MergedAnswer,
   type MissedNeighbour,
   type ProbeCoverage,
   shardName,
 } from "../../../model/protocol/shards/shards.ts";
 import { describeDuration, formatList, formatPercent } from "../../store/format.ts";
+import { formatProductValue } from "../search/productNotes.ts";
 import { spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 
@@ -61,17 +64,24 @@ export const RESULT_FAULT_TEXT = {
 } as const;
 
 const MISSING_REASONS: Readonly<Record<MissedNeighbour["why"], string>> = {
-  silent: " did not reply",
-  omitted: " was silently left out",
-  notAsked: " was not queried",
-  missing: "’s replica lacked the write",
-  unsearchable: " awaited a refresh",
-  skipped: "’s index is approximate",
+  silent: "no reply",
+  omitted: "left out",
+  notAsked: "not queried",
+  missing: "stale replica",
+  unsearchable: "awaits a refresh",
+  skipped: "index miss",
 };
 
-/** Follows "Never received, because". */
-export function describeMissingResults({ outcome }: MergedAnswer, { shard, why }: MissedNeighbour): string {
-  return outcome === "none" ? "the search failed" : `shard ${shardName(shard)}${MISSING_REASONS[why]}`;
+/** Has no tense, because it serves both previews and sent searches. */
+export function describeMissingResult({ shard, why }: MissedNeighbour): string {
+  return `missing from ${shardName(shard)}: ${MISSING_REASONS[why]}`;
+}
+
+/** The note under a result that was returned with the content `shown`; undefined if the result is correct. */
+export function describeWrongResult({ fault, now }: JudgedInShard, shown: ItemPayload | undefined): string | undefined {
+  const current = now && formatProductValue(now);
+  if (current && current !== (shown && formatProductValue(shown))) return `stale, now ${current}`;
+  return fault && RESULT_FAULT_TEXT[fault];
 }
 
 /** The headline for a search that some shards did not answer; undefined for any other search. */

@@ -21,11 +21,6 @@ async function createQuery({ session }: AppServices, { itemId: id, replicaId }: 
   return createSimilarItemsQuery(item);
 }
 
-/** The overview of the shards would send any other query as a real search, which changes the run. */
-function markAsExample(query: SearchQuery): SearchQuery {
-  return { ...query, isExample: true };
-}
-
 async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Promise<void> {
   const { store, session } = services;
   if (wrong.isOmitted) {
@@ -41,7 +36,7 @@ async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Pr
   const query = await createQuery(services, wrong);
   if (selectShownWrongAnswer(store.getState()) !== wrong) return;
   store.setState({ comparison: undefined });
-  setQuery(services, markAsExample(query));
+  setQuery(services, query);
   showSearch(services, { replicaId: wrong.replicaId });
 }
 
@@ -62,8 +57,7 @@ export function stopAtWrongAnswers(services: AppServices): void {
     if (ownPanel !== undefined && now.lesson?.drillResult === undefined) {
       const restored = ownPanel;
       ownPanel = undefined;
-      const query = now.sharded === undefined ? restored.query : markAsExample(restored.query);
-      store.setState({ ...restored, query, comparison: undefined });
+      store.setState({ ...restored, comparison: undefined });
     }
     const wrong = selectDrillResult(now)?.wrongAnswer;
     if (wrong === undefined || now.picture === "drill") return;

@@ -37,7 +37,7 @@ export function searchFromMap({ model, store: chosenIn, services }: MapScene, ch
   const { store } = services;
   const state = store.getState();
   if (isShardOverview(state) && selectLessonProgress(state) !== undefined) {
-    // A search would be a command of the run, and the run belongs to the lesson.
+    // The map shows the lesson's own searches.
     chosenIn.setState({ dropped: undefined });
     state.notify("During a lesson, only the lesson’s clients can search.");
     return;

@@ -1,9 +1,7 @@
 /** The bottom of the search panel, which opens the options and sends the query as a real request. */
 
 import type { ReactNode } from "react";
-import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { updateSearch } from "../../../../controllers/search.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { areResultMarksHidden, selectSearchingClient } from "../../../../store/search/searchPanel.ts";
@@ -14,11 +12,10 @@ import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { SendToPhonesButton } from "./SendToPhonesButton.tsx";
 
 interface SearchFooterProps {
-  readonly formId: string;
   readonly onSend: () => void;
 }
 
-export function SearchFooter({ formId, onSend }: SearchFooterProps): ReactNode {
+export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   const { store } = useServices();
   const query = useView((state) => state.query);
   const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
@@ -26,21 +23,15 @@ export function SearchFooter({ formId, onSend }: SearchFooterProps): ReactNode {
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
   const presents = useView((state) => state.presents);
-  // With shards, typed text becomes the query only when its form is submitted, which also sends it.
-  const submitsForm = !isImportedDataset(useView(selectDataset)) && isOfShards;
   if ((isTaught && presents && !showsRanks) || (query.vector === undefined && !isOfShards)) return null;
-  const canSend = (!isTaught || showsRanks || isOfShards) && (submitsForm || query.vector !== undefined);
+  const canSend = (!isTaught || showsRanks || isOfShards) && query.vector !== undefined;
   return (
     <div className="search-footer row wrap apart line-above">
       <LinkButton isTarget onPress={() => updateSearch({ store }, { page: showsRanks ? "results" : "options" })}>
         {showsRanks ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
       </LinkButton>
       <SendToPhonesButton />
-      {client === undefined || !canSend ? null : (
-        <Button {...(submitsForm ? { type: "submit", form: formId } : { onClick: onSend })}>
-          Send from {shownName(client)}
-        </Button>
-      )}
+      {client === undefined || !canSend ? null : <Button onClick={onSend}>Send from {shownName(client)}</Button>}
     </div>
   );
 }

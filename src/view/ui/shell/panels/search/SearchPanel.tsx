@@ -51,7 +51,7 @@ function Results(): ReactNode {
   const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
   const sent = useView(selectSentSearch);
   const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
-  if (isOfShards) return <ShardSearch />;
+  if (isOfShards && (vector !== undefined || showsRanks)) return <ShardSearch />;
   if (problem !== undefined && !isAnswered) return null;
   if (vector === undefined) return <Suggestions />;
   if (!showsRanks && sent !== undefined) return <SentSearch search={sent} />;
@@ -120,17 +120,16 @@ function QueryPage(): ReactNode {
     await sendSearch(services);
   };
   const wanted = useView((state) => state.searchFocus);
-  const isOfShards = useView(isShardOverview);
   // A fulfilled request must not take the focus again when the field reappears.
   const clearRequest = (): void => store.setState({ searchFocus: 0 });
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>
-        <SearchField ref={field} id="search-form" wanted={wanted} needsEnter={isOfShards} showsLabel />
+        <SearchField ref={field} id="search-form" wanted={wanted} showsLabel />
       </div>
       <ItemQuery />
       <Results />
-      <SearchFooter formId="search-form" onSend={() => void send()} />
+      <SearchFooter onSend={() => void send()} />
     </>
   );
 }
@@ -139,14 +138,21 @@ export default function SearchPanel(): ReactNode {
   const isWithheld = useView(areResultsWithheld);
   const isProduct = useView((state) => state.search.page === "item" && !areResultMarksHidden(state));
   const page = useView((state) =>
-    [isWithheld, isProduct, state.search.page, selectSentSearch(state) === undefined].join(),
+    [
+      isWithheld,
+      isProduct && [state.search.item?.id, isShardOverview(state)],
+      state.search.page,
+      selectSentSearch(state) === undefined,
+      isShardOverview(state) && state.search.page === "results" && state.search.sent?.at,
+    ].join(),
   );
   const body = useRef<HTMLDivElement>(null);
   const focused = useRef<Element>(undefined);
   useRootAttribute("search", "");
   // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts at its top, and may remove the focused control
   useEffect(() => {
-    if (body.current === null) return;
+    // The arrow keys in the list of products change the page, and that list must stay in view.
+    if (body.current === null || body.current.querySelector("select:focus") !== null) return;
     body.current.scrollTop = 0;
     if (focused.current?.isConnected === false && document.activeElement === document.body) body.current.focus();
   }, [page]);

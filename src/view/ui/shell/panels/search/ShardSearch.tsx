@@ -1,145 +1,101 @@
-/** A search across shards. No replica holds the whole answer, so there is no preview and every search is sent. */
+/** A search across shards: its preview, the search that the user sent, or the options. */
 
-import { Fragment, type ReactNode } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
-import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { showSearch } from "../../../../controllers/search.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
+import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
+import { updateSearch } from "../../../../controllers/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
-import { formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { describeShardReplies } from "../../../../narration/search/searchSourceText.ts";
-import {
-  describeMergedAnswerQuality,
-  describeMissingResults,
-  RESULT_FAULT_TEXT,
-} from "../../../../narration/shards/shardedSearchText.ts";
+import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
+import { describeShardPreview } from "../../../../narration/shards/shardPreviewText.ts";
+import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import type { SentSearchState } from "../../../../store/search/searchState.ts";
+import { selectSentQuery, selectShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
-import { selectUserSearch, useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
-import { useSearchOnQueryChange } from "../../../views/cluster/shards/useSearchOnQueryChange.ts";
-import { useThrottledSearchResult } from "../../../views/cluster/shards/useThrottledSearchResult.ts";
+import { useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
 import { ClientField } from "./ClientField.tsx";
+import { MergedResults } from "./MergedResults.tsx";
 import RecentShardSearches from "./RecentShardSearches.tsx";
-import { ResultRow, SourceLine } from "./ResultRow.tsx";
+import { SourceLine } from "./ResultRow.tsx";
 import { RoutingField } from "./RoutingField.tsx";
 
-function Products({ answer }: { readonly answer: MergedAnswer }): ReactNode {
-  const dataset = useView(selectDataset);
-  const names = itemNames(dataset);
-  const { neighbours, missing = [] } = answer;
-  const reasons = missing.map((product) => describeMissingResults(answer, product));
+/** Announces one preview for each query, because the preview keeps changing while the run plays. */
+function PreviewAnnouncer({ text }: { readonly text: string | undefined }): ReactNode {
+  const [announced, setAnnounced] = useState<string>();
+  useEffect(() => setAnnounced((before) => text && (before ?? text)), [text]);
+  return (
+    <p className="only-read" role="status">
+      {announced}
+    </p>
+  );
+}
+
+function Preview(): ReactNode {
+  const preview = useView(selectShardPreview);
+  const count = useView(({ sharded }) => sharded?.config.count ?? 0);
+  const { label, problem } = useView((state) => state.query);
+  const hidesMarks = useView(areResultMarksHidden);
+  if (preview === undefined && problem !== undefined) return null;
+  const text =
+    preview && (hidesMarks ? `${shownName(preview.client)} would get this.` : describeShardPreview(preview, count));
   return (
     <>
-      {neighbours.length === 0 ? null : (
-        <ol className="results column" aria-label="Results">
-          {neighbours.map(({ id, shard, fault, now }) => (
-            <ResultRow
-              key={id}
-              id={id}
-              name={names.get(id) ?? id}
-              payload={initialItemPayload(dataset, id)}
-              isWrong={fault !== undefined}
-              value={<span className="fine">shard {shardName(shard)}</span>}
-              note={
-                fault && (
-                  <>
-                    <span className="flagged">{RESULT_FAULT_TEXT[fault]}</span>
-                    {now && formatProductValue(now) !== "" ? ` now ${formatProductValue(now)}` : ""}
-                  </>
-                )
-              }
-            />
-          ))}
-        </ol>
-      )}
-      {[...new Set(reasons)].map((reason) => (
-        <Fragment key={reason}>
-          <SourceLine label="Never received,">because {reason}:</SourceLine>
-          <ul aria-label={`Never received, because ${reason}`}>
-            {missing
-              .filter((_, at) => reasons[at] === reason)
-              .map(({ id }) => (
-                <ResultRow
-                  key={id}
-                  id={id}
-                  name={names.get(id) ?? id}
-                  payload={initialItemPayload(dataset, id)}
-                  isAbsent
-                  value={<span className="flagged">missing</span>}
-                />
-              ))}
-          </ul>
-        </Fragment>
-      ))}
+      <SourceLine label="Preview:">{text ?? "searching…"}</SourceLine>
+      {preview && <MergedResults answer={preview} items={preview.items} />}
+      <PreviewAnnouncer text={text && `Results for “${label}”: ${text}`} />
     </>
   );
 }
 
-function Answer(): ReactNode {
-  const own = useView(selectUserSearch);
-  const isOwn = useView(({ query }) => own?.label === query.label);
+function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
+  const services = useServices();
+  const [items, setItems] = useState<MergedItems>();
+  const { number } = answer;
+  useEffect(() => {
+    void notifyOnError(services, async () => setItems(await services.session.ask("mergedItems", number)));
+  }, [services, number]);
+  return <MergedResults answer={answer} items={items} />;
+}
+
+function Sent({ sent }: { readonly sent: SentSearchState }): ReactNode {
+  const services = useServices();
   const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
-  const source =
-    answer === undefined ? (
-      own && (
-        <SourceLine label={`Sent at ${formatClock(own.at)}:`}>
-          {shownName(own.clientId)} is waiting for {asked}.
-        </SourceLine>
-      )
-    ) : (
-      <SourceLine label={`${answer.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(answer.askedAt)}:`}>
-        {describeShardReplies(answer)}
-      </SourceLine>
-    );
   return (
     <>
-      {/* Only the user's own search is announced, because clients search continuously. */}
       <div role="status">
-        {isOwn ? source : null}
-        {isOwn && answer?.outcome === "whole" ? (
+        <SourceLine label={`${answer?.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(sent.at)}:`}>
+          {answer ? describeShardReplies(answer) : `${shownName(sent.clientId)} is waiting for ${asked}.`}
+        </SourceLine>
+        {answer?.outcome === "whole" ? (
           <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
         ) : null}
       </div>
-      {isOwn ? null : (
-        <>
-          {source === undefined ? (
-            <SourceLine label="Not sent yet.">A client will query {asked}.</SourceLine>
-          ) : (
-            <SourceLine label="A client’s search.">Its query may differ from yours.</SourceLine>
-          )}
-          {source}
-        </>
-      )}
-      {answer === undefined ? null : <Products answer={answer} />}
-    </>
-  );
-}
-
-function Options(): ReactNode {
-  const { store } = useServices();
-  const hasOwn = useView((state) => state.search.sent !== undefined);
-  return (
-    <div className="rows gap-3 one-column pad-y-2">
-      <ClientField />
-      <RoutingField />
-      <NprobeControl />
-      {hasOwn ? (
-        <LinkButton onPress={() => showSearch({ store }, { sent: undefined })}>
-          Show the clients’ searches again
+      <p>
+        <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
+          Back to the preview
         </LinkButton>
-      ) : null}
-      <RecentShardSearches />
-    </div>
+      </p>
+      {answer && <SentResults key={answer.number} answer={answer} />}
+    </>
   );
 }
 
 export default function ShardSearch(): ReactNode {
   const showsOptions = useView((state) => state.search.page === "options");
-  useThrottledSearchResult();
-  useSearchOnQueryChange("panel");
-  return showsOptions ? <Options /> : <Answer />;
+  const sent = useView(selectSentQuery);
+  if (!showsOptions) return sent === undefined ? <Preview /> : <Sent sent={sent} />;
+  return (
+    <div className="rows gap-3 one-column pad-y-2">
+      <ClientField />
+      <RoutingField />
+      <NprobeControl />
+      <RecentShardSearches />
+    </div>
+  );
 }

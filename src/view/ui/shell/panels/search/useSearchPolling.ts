@@ -4,7 +4,11 @@
  */
 import { useEffect } from "react";
 import { errorMessage } from "../../../../../base/formatText.ts";
+import type { ClientId } from "../../../../../base/ids.ts";
+import { lazyModule } from "../../../../../base/lazyModules.ts";
+import { isSearchOpen, selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { pollOnRunChange } from "../../../shared/hooks/pollOnRunChange.ts";
 
@@ -12,21 +16,36 @@ const POLL_INTERVAL_MS = 500;
 
 const PROBLEM_PREFIX = "Could not query the replicas: ";
 
-function pollSearch(services: AppServices, vector: Float32Array): () => void {
-  const { session, store } = services;
-  return pollOnRunChange(services, {
+const shardPreviewModule = lazyModule(() => import("../../../../store/shards/shardPreview.ts"));
+
+/** `client` is given for a search across shards, whose results depend on who asks. */
+async function search(
+  { session }: AppServices,
+  vector: Float32Array,
+  k: number,
+  client: ClientId | undefined,
+): Promise<Partial<ViewState>> {
+  if (client === undefined) return { comparison: await session.ask("search", vector, k) };
+  const { buildShardPreview } = await shardPreviewModule.load();
+  const compared = await session.ask("shardSearch", vector, k, client);
+  return { comparison: undefined, shardPreview: compared && buildShardPreview(compared) };
+}
+
+function pollSearch(services: AppServices, vector: Float32Array, client: ClientId | undefined): () => void {
+  const { store } = services;
+  const stop = pollOnRunChange(services, {
     interval: POLL_INTERVAL_MS,
     ask: () => {
       const { config, searchK } = store.getState();
-      return config === undefined ? undefined : session.ask("search", vector, searchK ?? config.workload.k);
+      return config === undefined ? undefined : search(services, vector, searchK ?? config.workload.k, client);
     },
-    onAnswer: (comparison) => {
+    onAnswer: (results) => {
       const { query } = store.getState();
       if (query.vector !== vector) return;
       // A query can fail temporarily, for example while the worker cannot download its script.
       const hasRecovered = query.problem?.startsWith(PROBLEM_PREFIX) === true;
       const answeredQuery = hasRecovered ? { ...query, problem: undefined } : query;
-      store.setState({ comparison, answeredQuery, query: answeredQuery });
+      store.setState({ ...results, answeredQuery, query: answeredQuery });
     },
     onProblem: (error) => {
       const problem = `${PROBLEM_PREFIX}${errorMessage(error)}`;
@@ -36,6 +55,10 @@ function pollSearch(services: AppServices, vector: Float32Array): () => void {
       }));
     },
   });
+  return () => {
+    stop();
+    if (client !== undefined) store.setState({ shardPreview: undefined });
+  };
 }
 
 /** Polls only while the results are visible. Call it once, at the top of the page. */
@@ -45,13 +68,11 @@ export function useSearchPolling(): void {
   const runId = useView((state) => state.runId);
   const preview = useView((state) => state.preview);
   const searchK = useView((state) => state.searchK);
-  const isSeen = useView(
-    ({ failure, panel, picture, sheetOpen, ...shown }) =>
-      failure === undefined && !isShardOverview(shown) && ((sheetOpen && panel === "search") || picture === "map"),
-  );
+  const client = useView((state) => (isShardOverview(state) ? selectSearchingClient(state) : undefined));
+  const isSeen = useView((state) => state.failure === undefined && (isSearchOpen(state) || state.picture === "map"));
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run, or another k, is another answer to the same question
   useEffect(
-    () => (vector === undefined || !isSeen ? undefined : pollSearch(services, vector)),
-    [services, vector, isSeen, runId, preview, searchK],
+    () => (vector === undefined || !isSeen ? undefined : pollSearch(services, vector, client)),
+    [services, vector, client, isSeen, runId, preview, searchK],
   );
 }

@@ -62,8 +62,11 @@ function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | 
   );
 }
 
-function hasWaited({ parts }: MergedAnswer): boolean {
-  return parts.some(({ outcome, asked }) => outcome === "silent" || outcome === "skipped" || asked.length > 1);
+function hasWaited({ parts, askedAt, endedAt }: MergedAnswer): boolean {
+  return (
+    endedAt > askedAt &&
+    parts.some(({ outcome, asked }) => outcome === "silent" || outcome === "skipped" || asked.length > 1)
+  );
 }
 
 function hasMissed({ missing = [] }: MergedAnswer): boolean {

@@ -7,17 +7,28 @@ import type { ShardFrame } from "../../../../../model/protocol/frame.ts";
 import { type MergedAnswer, machineAt, machineName } from "../../../../../model/protocol/shards/shards.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardResponses, omitsShards } from "../../../../narration/shards/shardedSearchText.ts";
+import { formatAnsweringShards } from "../../../../narration/shards/shardPreviewText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { describeDuration } from "../../../../store/format.ts";
 import { hasOpenQuestion } from "../../../../store/lessons/lessonProgress.ts";
+import { isShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 /** Names the client or query, and the outcome. */
 export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
   const own = useView((state) => state.search.sent);
   const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
+  const count = useView(({ sharded }) => sharded?.config.count ?? 0);
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
+  const tone = answer.outcome === "whole" && !omitsShards(answer) ? "quiet" : "warning strong";
+  if (isShardPreview(answer))
+    return (
+      <>
+        <strong className="one-line block">Preview</strong>{" "}
+        <span className={tone}>{formatAnsweringShards(answer, count)}</span>
+      </>
+    );
   const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
   // The rows already show which shards did not reply.
   const isPartial = mark === ", ";
@@ -31,7 +42,7 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
         </strong>
       )}{" "}
-      <span className={answer.outcome === "whole" && !omitsShards(answer) ? "quiet" : "warning strong"}>
+      <span className={tone}>
         {first}
         {isPartial ? <span className="shards-wide"> replied</span> : null}
         <span className="only-read">{mark}</span>
@@ -136,6 +147,14 @@ export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedg
   const again = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
   const waited = isSilent ? took : again === undefined ? 0 : between(askedAt, again);
   const found = answer.neighbours.filter((one) => one.shard === shard).length;
+  const dots = <Dots count={found} sign="●" words={found === 1 ? "result" : "results"} />;
+  if (isShardPreview(answer))
+    return (
+      <div className="row">
+        <span className={isSilent ? "grow warning strong" : "grow"}>{isSilent ? "no reply" : first}</span>
+        {dots}
+      </div>
+    );
   return (
     <div className="row">
       <div className="grow narrow">
@@ -169,7 +188,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedg
           {found === 0 ? null : <span className="shards-wide" data-count={`, ${plural(found, "result")}`} />}
         </span>
       </div>
-      <Dots count={found} sign="●" words={found === 1 ? "result" : "results"} />
+      {dots}
     </div>
   );
 }

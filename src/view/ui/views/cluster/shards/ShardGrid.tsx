@@ -6,6 +6,7 @@
  */
 import { healingTime } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { summarizeController } from "../../../../store/shards/shardedController.ts";
+import { selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import { ControllerRow } from "./ControllerRow.tsx";
 import "./shards.css";
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
@@ -38,7 +39,7 @@ import { RowMessageRenderer } from "./rowMessages.ts";
 import { ComparedSearchHeader, SearchColumnHeader, ShardLatencyBar } from "./SearchLatencyColumn.tsx";
 import { ShardRow } from "./ShardRow.tsx";
 import { areMovesSettled } from "./settledMoves.ts";
-import { selectUserSearch, useDisplayedSearch } from "./useDisplayedSearch.ts";
+import { selectListedPreview, useDisplayedSearch } from "./useDisplayedSearch.ts";
 import { useFooterHeight } from "./useFooterHeight.ts";
 import { useLessonMarks } from "./useLessonMarks.ts";
 import { ZoneRow } from "./ZoneRow.tsx";
@@ -196,7 +197,8 @@ export default function ShardGrid() {
   const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
   const isSettled = useView(areMovesSettled);
   const isSearching = useView((state) => selectUserSearch(state) !== undefined);
-  const answer = useDisplayedSearch();
+  const displayed = useDisplayedSearch();
+  const answer = useView(selectListedPreview) ?? displayed;
   const field = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
   useRovingTabIndex(table);

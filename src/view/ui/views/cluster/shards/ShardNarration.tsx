@@ -1,18 +1,27 @@
 /** The narration for a sharded cluster, beside the grid or a single shard. */
 import { narrateSilentShards } from "../../../../narration/shards/shardedSearchText.ts";
 import { selectShardedStory } from "../../../../narration/shards/shardedStories.ts";
+import { narrateShardPreview } from "../../../../narration/shards/shardPreviewText.ts";
+import { narrateShardResult } from "../../../../narration/shards/shardResultStory.ts";
 import type { Story } from "../../../../narration/storyTypes.ts";
 import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import { selectSentQuery } from "../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useEqualView, useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { StoryHeadline } from "../storyPanel/Headline.tsx";
 import { StoryLayout, WhatNextLink } from "../storyPanel/StoryPanel.tsx";
+import { selectListedPreview } from "./useDisplayedSearch.ts";
 
 /** The story of the user's search, while the search panel shows its answer. */
 function selectSearchStory(state: ViewState): Story | undefined {
-  const answer = isSearchOpen(state) && isShardOverview(state) ? state.search.sent?.answer : undefined;
+  if (state.supposed !== undefined) return undefined;
+  if (state.resultStory !== undefined) return narrateShardResult(state, state.resultStory);
+  const preview = selectListedPreview(state);
+  const story = preview && narrateShardPreview(preview);
+  if (story !== undefined) return { ...selectShardedStory(state), ...story };
+  const answer = isSearchOpen(state) && isShardOverview(state) ? selectSentQuery(state)?.answer : undefined;
   return answer !== undefined && answer.endedAt <= state.virtualNow ? narrateSilentShards(answer) : undefined;
 }
 

@@ -4,19 +4,16 @@ import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { updateSearch } from "../../../../controllers/search.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
-import { isLessonOpen } from "../../../../store/lessons/lessonProgress.ts";
-import type { SentSearchState } from "../../../../store/search/searchState.ts";
+import { isLessonOpen, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { isSearchOpen } from "../../../../store/search/searchPanel.ts";
+import type { ShardPreview } from "../../../../store/shards/shardPreview.ts";
+import { selectShardPreview, selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 /** Ignores searches that a client skipped because it had too many requests outstanding. */
-export function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedAnswer | undefined {
+function findLatestSearch(answers: readonly MergedAnswer[] | undefined): MergedAnswer | undefined {
   return answers?.findLast(({ outcome }) => outcome !== "skipped");
-}
-
-/** The user's search, unless the playhead is before it. */
-export function selectUserSearch({ search: { sent }, virtualNow }: ViewState): SentSearchState | undefined {
-  return sent !== undefined && virtualNow >= sent.at ? sent : undefined;
 }
 
 /** Returns undefined until the chosen search has completed. */
@@ -24,7 +21,6 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const { store } = useServices();
   const answers = useView((state) => state.sharded?.answers);
   const own = useView(selectUserSearch);
-  const held = useView((state) => state.heldAnswer);
   const now = useView((state) => state.virtualNow);
   const commanded = useView((state) => state.sharded?.lastCommanded);
   const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
@@ -41,8 +37,13 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
     return answer !== undefined && answer.endedAt <= now ? answer : undefined;
   }
   const omission = showsOmission && answers?.findLast(({ missing }) => missing?.some(({ why }) => why === "omitted"));
-  if (omission) return omission;
-  return held !== undefined && held.endedAt <= now ? held : findLatestSearch(answers);
+  return omission || findLatestSearch(answers);
+}
+
+/** The grid and the headline describe the preview while the panel lists it. A lesson keeps its own searches. */
+export function selectListedPreview(state: ViewState): ShardPreview | undefined {
+  const isListed = isSearchOpen(state) && state.search.page !== "options" && selectLessonProgress(state) === undefined;
+  return isListed ? selectShardPreview(state) : undefined;
 }
 
 /** Whether the grid underlines the replicas that the displayed search queried. */

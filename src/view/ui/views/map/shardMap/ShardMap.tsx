@@ -17,9 +17,6 @@ import { useDigitKeys } from "../../../shared/controls/useDigitKeys.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useMediaQuery } from "../../../shared/hooks/useMediaQuery.ts";
 import { NprobeControl } from "../../cluster/shards/NprobeControl.tsx";
-import { selectUserSearch, useDisplayedSearch } from "../../cluster/shards/useDisplayedSearch.ts";
-import { useSearchOnQueryChange } from "../../cluster/shards/useSearchOnQueryChange.ts";
-import { useThrottledSearchResult } from "../../cluster/shards/useThrottledSearchResult.ts";
 import { CompactCluster } from "../../parts/compactCluster/CompactCluster.tsx";
 import type { InteractiveMap } from "../interactiveMap.ts";
 import { MapSurface } from "../MapSurface.tsx";
@@ -33,13 +30,13 @@ import { ShardMapHeader } from "./ShardMapHeader.tsx";
 import { ShardMapList } from "./ShardMapList.tsx";
 import { ShardMapRenderer } from "./shardMapRenderer.ts";
 import { useColumnOverflow } from "./useColumnOverflow.ts";
+import { isQueryMapped, useMappedSearch } from "./useMappedSearch.ts";
 import "../map.css";
 import "./shardMap.css";
 
-/** Enables searching from the map, and setting nprobe with keys 1 to 9. Both change the run, so lessons omit this. */
+/** Sets nprobe with keys 1 to 9. That changes the run, so lessons omit this. */
 function MapCommands() {
   const services = useServices();
-  useSearchOnQueryChange("map");
   useDigitKeys((digit) => {
     const { by, count } = services.store.getState().sharded?.config ?? { by: "hash", count: 0 };
     if (by === "hash" || digit > count) return false;
@@ -63,13 +60,12 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
   const config = useView(({ sharded }) => sharded?.config);
-  const isOwn = useView((state) => selectUserSearch(state) !== undefined);
+  const isOwn = useView(isQueryMapped);
   const isTold = useView((state) => selectLessonProgress(state) !== undefined);
   const isScene = useView((state) => isTold && isSceneOnMap(state));
   // The search would give away the answer to a question of a lesson.
   const isHidden = useView(hasOpenQuestion);
-  const answer = useDisplayedSearch();
-  useThrottledSearchResult();
+  const answer = useMappedSearch();
   const nprobe = config?.nprobe;
   const search = useMemo(
     () => (answer === undefined || isHidden ? undefined : analyzeShardedSearch(answer, nprobe)),

@@ -4,10 +4,10 @@ import { capitalize } from "../../../../../base/formatText.ts";
 import { formatShardMapTitle, type ShardMapSearch } from "../../../../narration/shards/shardMapText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
-import { selectUserSearch } from "../../cluster/shards/useDisplayedSearch.ts";
 import { MapHeader, MapHint } from "../MapHeader.tsx";
 import type { MapScene } from "../mapScene.ts";
 import { activeDroppedMarker } from "../queryOverlay.ts";
+import { isQueryMapped } from "./useMappedSearch.ts";
 
 interface ShardMapHeaderProps {
   readonly scene: MapScene;
@@ -42,7 +42,7 @@ function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearc
 
 export function ShardMapHeader({ scene, search, isNear, isTold, toldWords }: ShardMapHeaderProps) {
   const query = useView((state) => state.query);
-  const own = useView(selectUserSearch);
+  const own = useView(isQueryMapped) ? query : undefined;
   const dropped = useStore(scene.store, (state) => state.dropped);
   const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
   const shop = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;

@@ -51,13 +51,9 @@ export interface SearchFieldHandle {
 
 interface SearchFieldProps {
   readonly ref?: Ref<SearchFieldHandle>;
-  /** The id of the form, for a submit button outside it. */
   readonly id?: string;
-  readonly className?: string;
   /** A counter of focus requests. The field takes focus whenever it changes. */
   readonly wanted?: number;
-  /** Disables search-as-you-type. Set this when each search is recorded as a command. */
-  readonly needsEnter?: boolean;
   /** Shows the label of a query that has no text, such as "similar to Larch trail shoe". */
   readonly showsLabel?: boolean;
   /** Id of the element that shows query errors. If omitted, they appear below the field. */
@@ -65,21 +61,12 @@ interface SearchFieldProps {
   readonly names?: FieldNames;
 }
 
-function TextQueryField({
-  ref,
-  id,
-  className = "",
-  wanted = 0,
-  needsEnter = false,
-  showsLabel,
-  describedBy,
-  names,
-}: SearchFieldProps) {
+function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }: SearchFieldProps) {
   const services = useServices();
   const isColour = useView(selectDataset) === "colours";
   const query = useView((state) => state.query);
   const { text: words, label, problem } = query;
-  const [typed, type] = useDebouncedQuery(needsEnter);
+  const [typed, type] = useDebouncedQuery();
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
   const isLabel = typed === undefined && text !== words;
   useImperativeHandle(ref, () => ({
@@ -101,13 +88,7 @@ function TextQueryField({
     else type({ text, isSent: true });
   };
   return (
-    <form
-      id={id}
-      ref={useSearchFocus(wanted, type)}
-      className={`${className} rows one-column`}
-      aria-label={form}
-      onSubmit={submit}
-    >
+    <form id={id} ref={useSearchFocus(wanted, type)} className="rows one-column" aria-label={form} onSubmit={submit}>
       <div className="ringed row box pad-x-3">
         <Search className="fixed" size="1em" aria-hidden="true" />
         <input
@@ -147,7 +128,7 @@ function TextQueryField({
 export function SearchField(props: SearchFieldProps) {
   const dataset = useView(selectDataset);
   return isImportedDataset(dataset) ? (
-    <SearchByItem data={dataset} wanted={props.wanted ?? 0} />
+    <SearchByItem data={dataset} wanted={props.wanted ?? 0} isCompact={props.names !== undefined} />
   ) : (
     <TextQueryField {...props} />
   );

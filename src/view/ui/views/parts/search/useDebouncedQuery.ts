@@ -13,11 +13,8 @@ interface QueryDraft {
   readonly isSent: boolean;
 }
 
-/**
- * Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause unless `needsEnter` is
- * set.
- */
-export function useDebouncedQuery(needsEnter: boolean) {
+/** Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause. */
+export function useDebouncedQuery() {
   const { store } = useServices();
   const query = useView((state) => state.query);
   const [typed, setTyped] = useState<QueryDraft>();
@@ -32,7 +29,7 @@ export function useDebouncedQuery(needsEnter: boolean) {
     if (typed === undefined || config === undefined) return undefined;
     // A search for similar items has no text either, but emptying the field must clear it.
     const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
-    if (!typed.isSent && (needsEnter || isUnchanged)) return undefined;
+    if (!typed.isSent && isUnchanged) return undefined;
     let isNewest = true;
     const search = () =>
       embedTextQuery(config.workload, typed.text, (next) => (isNewest ? setQuery({ store }, next) : undefined));
@@ -41,6 +38,6 @@ export function useDebouncedQuery(needsEnter: boolean) {
       isNewest = false;
       clearTimeout(timer);
     };
-  }, [store, typed, needsEnter]);
+  }, [store, typed]);
   return [typed?.text, setTyped] as const;
 }

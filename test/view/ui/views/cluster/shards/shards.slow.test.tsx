@@ -1,7 +1,7 @@
 // Tests the UI of a sharded cluster: the grid, machine faults, searches, the map and the single-shard view.
 
 import { act, screen, waitFor, within } from "@testing-library/react";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
@@ -351,7 +351,7 @@ describe("a sharded cluster", () => {
     expect((await grid()).textContent).toContain(`“Client c`);
   });
 
-  it("opens the search panel on / without sending, sends on Enter, and closes it on Escape", async () => {
+  it("opens the search panel on /, sends only with its button, and closes it on Escape", async () => {
     const run = shardedRunWith(4);
     run.command({ kind: "crash", replicaId: replicaId(5) });
     run.command({ kind: "crash", replicaId: replicaId(6) });
@@ -361,11 +361,14 @@ describe("a sharded cluster", () => {
     await user.keyboard("/");
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     await waitFor(() => expect(store.getState().query.vector).toBeDefined());
-    expect(await panel.findByText("A client’s search.")).toBeVisible();
+    expect(await panel.findByText("Preview:")).toBeVisible();
     expect(session.commands).toEqual([]);
     expect(panel.getByRole("textbox", { name: "Search products" })).toHaveFocus();
     expect(store.getState().undoRuns).toEqual([]);
     await user.keyboard("boots{Enter}");
+    await waitFor(() => expect(store.getState().query.text).toBe("boots"));
+    expect(session.commands).toEqual([]);
+    await user.click(panel.getByRole("button", { name: /^Send from/ }));
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
     expect(session.commands).toMatchObject([{ kind: "search", text: "boots" }]);
     await user.keyboard("{Escape}");
@@ -385,10 +388,11 @@ describe("a sharded cluster", () => {
     const panel = within(await screen.findByRole("region", { name: "Search panel" }));
     if (answer === undefined) throw new Error("Nothing was missing in any answer.");
     const { client, askedAt } = answer;
+    await user.keyboard("boots{Enter}");
+    await waitFor(() => expect(store.getState().query.text).toBe("boots"));
     await act(async () => updateSearch({ store }, { sent: { clientId: client, at: askedAt, label: "boots", answer } }));
     expect(panel.getByText(/heard from [1-5] of 6 shards/)).toBeVisible();
-    const missing = within(panel.getByRole("list", { name: "Never received, because shard D did not reply" }));
-    expect(missing.getAllByText("missing")[0]?.closest(".result")).toHaveAttribute("data-absent");
+    expect(panel.getAllByText("missing from D: no reply")[0]?.closest(".result")).toHaveAttribute("data-absent");
   });
 
   it("never reports a search as correct if no shard answered", async () => {
@@ -408,20 +412,6 @@ describe("a sharded cluster", () => {
     const parts = answer.parts.map((part) => ({ ...part, outcome: "silent" as const }));
     await show({ ...answer, outcome: "none", neighbours: [], missing: [], parts });
     expect(panel.getByRole("status")).toHaveTextContent(/heard from 0 of 6 shards, so the search failed\.$/);
-  });
-
-  it("says whose search is shown, and announces only the user's", async () => {
-    const frame = { ...captureShardedFrame(shardedRunWith()), playing: false };
-    const { user, session, store } = await renderApp({ frame, shows: "plain" });
-    await grid();
-    await user.keyboard("/");
-    const panel = within(await screen.findByRole("region", { name: "Search panel" }));
-    expect(panel.getByText("Its query may differ from yours.")).toBeVisible();
-    expect(panel.getByText(/^Sent at /).parentElement).toHaveTextContent(/c\d heard from/);
-    expect(panel.getByRole("status")).toBeEmptyDOMElement();
-    // The result is held long enough to read.
-    await waitFor(() => expect(store.getState().heldAnswer).toBeDefined());
-    expect(session.commands).toEqual([]);
   });
 
   it("says how many shards a search queries, and lists the machine shortcuts", async () => {
@@ -504,18 +494,21 @@ describe("a sharded cluster", () => {
       tinyDataset,
     );
     run.runUntil(seconds(1));
+    const show = vi.spyOn(ShardMapRenderer.prototype, "show");
+    onTestFinished(() => show.mockRestore());
     const playing = { ...captureShardedFrame(run), playing: true };
     const { user, store, emit } = await renderApp({ frame: playing, shows: "plain" });
     await grid();
     await user.keyboard("v");
     await screen.findByRole("region", { name: "Map of all shards" });
-    const held = await waitFor(() => present(store.getState().heldAnswer, "a search"));
+    const readShown = () => show.mock.lastCall?.[0].search?.answer.number;
+    const held = await waitFor(() => present(readShown(), "a search"));
     run.runUntil(seconds(2));
     await emit({ ...captureShardedFrame(run), playing: true });
-    expect(store.getState().sharded?.answers.at(-1)?.number).toBeGreaterThan(held.number);
-    expect(store.getState().heldAnswer).toBe(held);
+    expect(store.getState().sharded?.answers.at(-1)?.number).toBeGreaterThan(held);
+    expect(readShown()).toBe(held);
     await emit({ ...captureShardedFrame(run), playing: false });
-    await waitFor(() => expect(store.getState().heldAnswer?.number).toBeGreaterThan(held.number));
+    await waitFor(() => expect(readShown()).toBeGreaterThan(held));
   });
 
   it("opens the search panel in presenter mode", async () => {

@@ -1,0 +1,35 @@
+/** Predicts where a client would send a search, by running the router and the client on copies of their state. */
+import { type ClientId, clientSlotOf, type ReplicaId } from "../../base/ids.ts";
+import { later, type Micros } from "../../base/units.ts";
+import { stepClient } from "../client/client.ts";
+import { type ClientState, nextClientTimerAt } from "../client/state.ts";
+import type { RunConfig } from "../protocol/config/config.ts";
+import type { ReadQuery } from "../protocol/network/messages.ts";
+import { chooseReplicas } from "./replicaSelection.ts";
+import type { ShardedWorld } from "./state.ts";
+
+/** Enough for a hedged read to reach every replica. */
+const MAX_TIMERS = 32;
+
+function listAttempts(client: ClientState, question: ReadQuery, now: Micros, config: RunConfig): readonly ReplicaId[] {
+  const copy: ClientState = structuredClone({ ...client, open: [], unknown: [], pendingRetries: [] });
+  const effects = [...stepClient(copy, { kind: "ask", ask: { kind: "read", question } }, now, config)];
+  for (let timers = 0; timers < MAX_TIMERS && copy.open.length > 0; timers += 1)
+    effects.push(...stepClient(copy, { kind: "timer" }, later(now, nextClientTimerAt(copy)), config));
+  return effects.flatMap((effect) => (effect.kind === "send" ? effect.to : []));
+}
+
+/** For each shard, the replicas that the client would try if none of them answered. Empty unless the shard is `asked`. */
+export function predictTargets(
+  { state, clusters }: ShardedWorld,
+  id: ClientId,
+  question: ReadQuery,
+  asked: readonly number[],
+): readonly (readonly ReplicaId[])[] {
+  const copies = clusters.map(({ clients, config }) => ({ config, clients: clients.map((client) => ({ ...client })) }));
+  chooseReplicas({ state: { ...state, routing: structuredClone(state.routing) }, clusters: copies }, id, asked);
+  return copies.map(({ clients, config }, shard) => {
+    const client = clients[clientSlotOf(id)];
+    return client !== undefined && asked.includes(shard) ? listAttempts(client, question, state.now, config) : [];
+  });
+}

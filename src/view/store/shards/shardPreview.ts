@@ -1,0 +1,126 @@
+/** Predicts the merged answer that a client would get now. Each shard answers as an unsharded cluster would. */
+import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import type { ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { JudgedNeighbour } from "../../../model/protocol/search/searchComparison.ts";
+import { mergeNeighbours, mergeOutcomes } from "../../../model/protocol/shards/mergeRules.ts";
+import type { MergedItems, ShardComparison, ShardedComparison } from "../../../model/protocol/shards/shardSearch.ts";
+import type { JudgedInShard, MergedAnswer, MissedNeighbour } from "../../../model/protocol/shards/shards.ts";
+import { nameAsListed, shownName } from "../../names/shownNames.ts";
+import { isConnected } from "../clusterSelectors.ts";
+import { getAnswerViaReplica } from "../search/clientResults.ts";
+import { type MarkedResult, markResults } from "../search/markedResults.ts";
+import { predictRead, type ReadPrediction } from "../search/readPrediction.ts";
+
+/** A machine that the client cannot use. */
+export interface MachineFault {
+  readonly name: string;
+  readonly state: "down" | "unreachable" | "paused";
+}
+
+type AnswerPart = MergedAnswer["parts"][number];
+
+export interface PreviewPart extends AnswerPart {
+  readonly faults: readonly MachineFault[];
+  /** Why the shard gives no answer, although the client reaches one of its replicas. */
+  readonly reason: string | undefined;
+  /** True for a silent shard that will answer once a replica has newer data. */
+  readonly waits: boolean;
+}
+
+/** A merged answer that takes no time. */
+export interface ShardPreview extends MergedAnswer {
+  readonly parts: readonly PreviewPart[];
+  readonly items: MergedItems;
+}
+
+interface ShardAnswer {
+  readonly shard: number;
+  /** Undefined if the search does not query the shard. */
+  readonly part?: PreviewPart;
+  readonly neighbours: readonly JudgedNeighbour[];
+  readonly marked: readonly MarkedResult[];
+}
+
+function predictShardRead({ facts, targets }: ShardComparison, client: ClientId): ReadPrediction {
+  const predictAt = (readsAt: ReplicaId): ReadPrediction =>
+    predictRead({ ...facts, clients: facts.clients.map((one) => ({ ...one, readsAt })) }, client);
+  const attempts = targets.map(predictAt);
+  const answered = attempts.filter(({ replicaId }) => replicaId !== undefined);
+  return answered.find(({ waits }) => waits !== "yes") ?? answered[0] ?? attempts[0] ?? predictRead(facts, client);
+}
+
+function findFault(
+  { facts }: ShardComparison,
+  client: ClientId,
+  { replicaId, alive, status }: ReplicaFrame,
+): MachineFault | undefined {
+  const name = shownName(replicaId);
+  if (!alive) return { name, state: "down" };
+  if (!isConnected(facts.cuts, client, replicaId)) return { name, state: "unreachable" };
+  return status.conditions.paused ? { name, state: "paused" } : undefined;
+}
+
+function previewShard(own: ShardComparison, { client, at }: ShardedComparison): ShardAnswer {
+  const { shard, exclusion, facts, comparison } = own;
+  if (exclusion === "notAsked") return { shard, neighbours: [], marked: [] };
+  const { replicaId, reason, waits } = predictShardRead(own, client);
+  const isAnswered = exclusion === undefined && replicaId !== undefined && waits !== "yes";
+  const answer = isAnswered ? getAnswerViaReplica(comparison, facts, replicaId) : undefined;
+  const replicas = facts.replicas.filter(({ membership }) => membership !== "left");
+  const faults = replicas.flatMap((replica) => findFault(own, client, replica) ?? []);
+  const part: PreviewPart = {
+    shard,
+    outcome: exclusion ?? (answer ? "answered" : "silent"),
+    endedAt: at,
+    asked: isAnswered ? [{ copy: replicaId, at }] : [],
+    faults,
+    reason: answer === undefined && faults.length < replicas.length ? reason : undefined,
+    waits: waits === "yes",
+  };
+  return {
+    shard,
+    part,
+    neighbours: answer?.neighbours ?? [],
+    marked: answer ? markResults(comparison, answer).products : [],
+  };
+}
+
+function judgeFound(answer: ShardAnswer | undefined, id: string): Pick<JudgedInShard, "fault" | "now"> {
+  const { mark, now } = answer?.marked.find(({ item }) => item.id === id) ?? {};
+  if (mark === undefined || mark === "unconfirmed") return {};
+  return now === undefined ? { fault: "ghost" } : { fault: "outdated", now };
+}
+
+/** Undefined if the item was merely displaced, by a newer write or by a wrong item. */
+function explainAbsence(answer: ShardAnswer | undefined, id: string): MissedNeighbour["why"] | undefined {
+  if (answer?.part === undefined) return "notAsked";
+  if (answer.part.outcome !== "answered") return answer.part.outcome;
+  const mark = answer.marked.find(({ item, isShown }) => item.id === id && !isShown)?.mark;
+  if (mark === "lost" || mark === "missing") return "missing";
+  return mark === "unsearchable" || mark === "skipped" ? mark : undefined;
+}
+
+export function buildShardPreview(compared: ShardedComparison): ShardPreview {
+  const { at, client, k, partialAnswers, shards } = compared;
+  const answers = shards.map((own) => nameAsListed(own.names, () => previewShard(own, compared)));
+  const parts = answers.flatMap(({ part }) => part ?? []);
+  const afterWaiting = parts.map((part): AnswerPart => (part.waits ? { ...part, outcome: "answered" } : part));
+  const outcome = mergeOutcomes(afterWaiting, partialAnswers);
+  const best = mergeNeighbours(
+    shards.map(({ shard, comparison }) => ({ shard, neighbours: comparison.truth })),
+    k,
+  );
+  const search = { number: 0, client, askedAt: at, endedAt: at, outcome, parts };
+  if (outcome === "none") return { ...search, neighbours: [], items: { returned: [], best } };
+  const found = mergeNeighbours(answers, k);
+  return {
+    ...search,
+    neighbours: found.map(({ item: _, ...one }) => ({ ...one, ...judgeFound(answers[one.shard], one.id) })),
+    missing: best.flatMap(({ id, shard }) => {
+      const why = found.some((one) => one.id === id) ? undefined : explainAbsence(answers[shard], id);
+      return why === undefined ? [] : { id, shard, why };
+    }),
+    truth: best.map(({ id, shard }) => ({ id, shard })),
+    items: { returned: found.map(({ item }) => item), best },
+  };
+}

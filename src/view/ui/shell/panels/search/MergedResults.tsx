@@ -1,0 +1,72 @@
+/** The results of a search across shards, with the missing ones at the places that they should have had. */
+import type { ReactNode } from "react";
+import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
+import { compareVersions, type Item } from "../../../../../model/protocol/item.ts";
+import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
+import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
+import { openResult } from "../../../../controllers/search.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { formatProductValue } from "../../../../narration/search/productNotes.ts";
+import { describeMissingResult, describeWrongResult } from "../../../../narration/shards/shardedSearchText.ts";
+import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { NoResults, ResultRow } from "./ResultRow.tsx";
+
+interface MergedResultsProps {
+  readonly answer: MergedAnswer;
+  /** Without them, the rows have no prices and cannot be opened. */
+  readonly items: MergedItems | undefined;
+}
+
+interface Row {
+  readonly id: string;
+  readonly score: number | undefined;
+  readonly item: Item | undefined;
+  /** Undefined for a missing result. */
+  readonly shard?: number;
+  readonly fault: string | undefined;
+}
+
+function listRows({ answer, items }: MergedResultsProps): readonly Row[] {
+  const { best = [], returned = [] } = items ?? {};
+  if (answer.outcome === "none") return best.map(({ id, score, item }) => ({ id, score, item, fault: "missing" }));
+  const found = answer.neighbours.map((one): Row => {
+    const item = returned.find(({ id, version }) => id === one.id && compareVersions(version, one.version) === 0);
+    return { ...one, item, fault: describeWrongResult(one, item?.payload) };
+  });
+  const missing = (answer.missing ?? []).map((one): Row => {
+    const { score, item } = best.find(({ id }) => id === one.id) ?? {};
+    return { id: one.id, score, item, fault: describeMissingResult(one) };
+  });
+  return [...found, ...missing].sort((a, b) => (b.score ?? -1) - (a.score ?? -1));
+}
+
+export function MergedResults(props: MergedResultsProps): ReactNode {
+  const services = useServices();
+  const dataset = useView(selectDataset);
+  const hidesMarks = useView(areResultMarksHidden);
+  const rows = listRows(props).filter(({ shard }) => shard !== undefined || !hidesMarks);
+  if (rows.length === 0) return <NoResults>No results.</NoResults>;
+  return (
+    <ol className="results column" aria-label="Results">
+      {rows.map(({ id, score, item, shard, fault }) => (
+        <ResultRow
+          key={`${id} ${score} ${item?.version.stamp?.at}`}
+          id={id}
+          name={item?.payload.name ?? itemNames(dataset).get(id) ?? id}
+          payload={item?.payload ?? initialItemPayload(dataset, id)}
+          score={score}
+          isAbsent={shard === undefined}
+          value={item && shard !== undefined && formatProductValue(item.payload)}
+          note={
+            <>
+              {shard === undefined ? null : <span className="quiet">shard {shardName(shard)} </span>}
+              {fault === undefined || hidesMarks ? null : <span className="flagged">{fault}</span>}
+            </>
+          }
+          onPress={item === undefined || hidesMarks ? undefined : () => openResult(services, item)}
+        />
+      ))}
+    </ol>
+  );
+}

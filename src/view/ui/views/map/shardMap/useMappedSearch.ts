@@ -1,0 +1,41 @@
+/** Chooses the search on the shard map. */
+import { useEffect, useRef, useState } from "react";
+import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
+import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { selectSentQuery, selectShardPreview, selectUserSearch } from "../../../../store/shards/shownSearch.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
+import { useDisplayedSearch } from "../../cluster/shards/useDisplayedSearch.ts";
+
+const MIN_DISPLAY_MS = 4_000;
+
+/** Without a query, and in a lesson, the map shows the clients' searches instead. */
+export function isQueryMapped(state: ViewState): boolean {
+  const isPreviewed = state.query.vector !== undefined && selectLessonProgress(state) === undefined;
+  return isPreviewed || selectSentQuery(state) !== undefined;
+}
+
+/** Keeps each client's search on screen long enough to read, since there can be many per second. */
+function useThrottledSearch(): MergedAnswer | undefined {
+  const latest = useDisplayedSearch();
+  const isChanging = useView((state) => state.playing && selectUserSearch(state) === undefined);
+  const [held, setHeld] = useState(latest);
+  const since = useRef(performance.now());
+  const isHeld = isChanging && held !== undefined && latest !== undefined && held.endedAt <= latest.endedAt;
+  useEffect(() => {
+    if (latest === held) return undefined;
+    const hold = (): void => {
+      since.current = performance.now();
+      setHeld(latest);
+    };
+    const timer = setTimeout(hold, isHeld ? since.current + MIN_DISPLAY_MS - performance.now() : 0);
+    return () => clearTimeout(timer);
+  }, [latest, held, isHeld]);
+  return isHeld ? held : latest;
+}
+
+export function useMappedSearch(): MergedAnswer | undefined {
+  const sent = useThrottledSearch();
+  const preview = useView(selectShardPreview);
+  return useView((state) => isQueryMapped(state) && selectSentQuery(state) === undefined) ? preview : sent;
+}
