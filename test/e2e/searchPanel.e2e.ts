@@ -2,7 +2,19 @@
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { createPausedLink, dismiss, headline, openPanel, replicas, resize, runHash, seekAndWait } from "./appDriver.ts";
+import { compileStaleJackets } from "../support/staleJackets.ts";
+import {
+  chooseReplicaAction,
+  createPausedLink,
+  dismiss,
+  headline,
+  openPanel,
+  replica,
+  replicas,
+  resize,
+  runHash,
+  seekAndWait,
+} from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -34,6 +46,22 @@ test("a stale search moves no replica, clips no name and leaves the stage its sh
   await resize(page, 390, 844);
   expect(await measureStageShare(page)).toBeGreaterThanOrEqual(0.4);
 });
+
+for (const count of [3, 5]) {
+  test(`five results, a missing one and their marks fit at 1280x720 with ${count} replicas`, async ({ page }) => {
+    await page.goto(`./#${createPausedLink(compileStaleJackets({ replicas: count, leader: "r1" }), seconds(3))}`);
+    await dismiss(page, "Opened a shared run");
+    await resize(page, 1280, 720);
+    await chooseReplicaAction(page, replica(page, "r3"), "Search here");
+    await expect(page.locator(".result")).toHaveCount(6);
+    const measureOverflow = (panel: Element) => [
+      panel.scrollWidth - panel.clientWidth,
+      panel.scrollHeight - panel.clientHeight,
+    ];
+    await expect.poll(() => page.locator(".search-panel").evaluate(measureOverflow)).toEqual([0, 0]);
+    await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+  });
+}
 
 test("a short window offers the search's next step below the panel", async ({ page }) => {
   await openPartition(page);

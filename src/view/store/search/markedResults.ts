@@ -48,15 +48,11 @@ interface Judged {
   readonly cell: SearchCell;
 }
 
-/** Inserts each missing product after the one that precedes it in the true answer. */
-function insertMissing(shown: readonly Judged[], absent: readonly Judged[]): readonly Judged[] {
-  const places = [...shown];
-  for (const hole of absent) {
-    const rank = hole.row.rank ?? 0;
-    const before = places.findLastIndex(({ row }) => row.rank !== undefined && row.rank < rank);
-    places.splice(before + 1, 0, hole);
-  }
-  return places;
+/** Most similar first. A missing product has the similarity and the rank that it should have had. */
+function compareResults(one: Judged, other: Judged): number {
+  const scoreOf = ({ cell, row }: Judged): number => cell.score ?? row.score;
+  const rankOf = ({ cell, row }: Judged): number => cell.rank ?? row.rank ?? 0;
+  return scoreOf(other) - scoreOf(one) || rankOf(one) - rankOf(other);
 }
 
 /** The answer of one replica as a list of products, with marks for those that are wrong or missing. */
@@ -67,14 +63,13 @@ export function markResults(comparison: SearchComparison, answer: ReplicaAnswer)
     return cell === undefined ? [] : [{ row, cell }];
   });
   const shown = judged.filter(({ cell }) => cell.rank !== undefined);
-  shown.sort((one, other) => (one.cell.rank ?? 0) - (other.cell.rank ?? 0));
   const absent = judged.filter(({ cell }) => cell.rank === undefined && cell.mark !== undefined);
   const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
   const held = new Map(answer.neighbours.map(({ id, item }) => [id, item]));
   const substitutes = shown
     .filter(({ row, cell }) => row.rank === undefined && cell.mark === undefined)
     .slice(0, absent.length);
-  const products = insertMissing(shown, absent).map(({ row, cell }): MarkedResult => {
+  const products = [...absent, ...shown].sort(compareResults).map(({ row, cell }): MarkedResult => {
     const { mark } = cell;
     const standing = standings.get(row.item.id);
     const isShown = cell.rank !== undefined;

@@ -102,7 +102,7 @@ function claimsAbout(
     [/^(r\d)’s results are correct$/, (t) => t.unled || isRight],
     [/^Every product in them is up to date$/, (t) => t.unled || isRight],
     [/^An acknowledged write (?:was lost|will be rolled back)$/, (t) => t.lost > 0],
-    [/^The customer (?:sees stale|(will keep seeing) wrong) results$/, (t) => t.unled || !isSame],
+    [/^The client (?:sees stale|(will keep seeing) wrong) results$/, (t) => t.unled || !isSame],
     [/^They include an unacknowledged write$/, (t) => t.unled || isRight],
     [/^Its missing writes do not affect them$/, (t) => server !== undefined && !reached(t, server) && isRight],
     [/^No answer for client c\d$/, () => server === undefined || own?.alive === false],

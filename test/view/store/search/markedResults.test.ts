@@ -59,8 +59,9 @@ function faultOf(
   server: ReplicaId,
   product: MarkedResult,
   best: readonly string[],
+  shown: readonly string[],
 ): string | undefined {
-  const { item, isShown, insteadOf, now } = product;
+  const { item, isShown, now } = product;
   const saved = monitorOf(run.state).truth.truth.get(item.id);
   const held = storeOf(run, server).get(item.id);
   const isCurrent = held !== undefined && saved !== undefined && compareVersions(held.version, saved.version) === 0;
@@ -69,8 +70,8 @@ function faultOf(
   const words = getProductNote(product)?.words ?? "";
   const holds = (() => {
     if (words === "") return isShown && isCurrent && saved.item !== undefined;
-    if (words.startsWith("instead of"))
-      return isCurrent && !best.includes(item.id) && insteadOf !== undefined && best.includes(insteadOf.id);
+    if (words === "shown instead")
+      return isCurrent && !best.includes(item.id) && best.some((id) => !shown.includes(id));
     switch (words) {
       case "missing here":
         return !isShown && held === undefined && !isLost && best.includes(item.id);
@@ -122,8 +123,8 @@ async function read(seed: number, mode: "asynchronous" | "quorum") {
       const shown = products.filter(({ isShown }) => isShown).map(({ item }) => item.id);
       expect(shown).toEqual(answer.neighbours.map(({ id }) => id));
       for (const product of products) {
-        met.add(getProductNote(product)?.words.replace(/instead of.*/, "instead of") ?? "");
-        const fault = faultOf(run, answer.replicaId, product, best);
+        met.add(getProductNote(product)?.words ?? "");
+        const fault = faultOf(run, answer.replicaId, product, best, shown);
         if (fault !== undefined) faults.push(`${at} ${fault}`);
       }
       const isExcused = products.every(({ mark }) => mark === undefined || mark === "unconfirmed");
@@ -133,7 +134,7 @@ async function read(seed: number, mode: "asynchronous" | "quorum") {
   return { faults, met };
 }
 
-describe("storefront results", () => {
+describe("marked results", () => {
   it("have accurate notes under random faults", async () => {
     const met = new Set<string>();
     const runs = [...[1, 2, 3, 4].map((seed) => [seed, "asynchronous"] as const), [1, "quorum"] as const];
@@ -146,7 +147,7 @@ describe("storefront results", () => {
       "",
       "missing here",
       "only a stale version here",
-      "instead of",
+      "shown instead",
       "was deleted",
       "renamed to",
       "lost",

@@ -134,13 +134,13 @@ describe("the search preview", () => {
         .getAllByRole("listitem")
         .map(({ textContent }) => textContent?.replace(/\s+/g, " ").trim()),
     ).toEqual([
-      "Hearth jacket €199.00",
-      "Downpour jacket missing here",
-      "Cloudburst jacket sees €229.00 now €205.90",
-      "Ember jacket instead of the Downpour jacket €139.90",
+      "Hearth jacket €199.00 similarity 1.00",
+      "Downpour jacket similarity 1.00 missing here",
+      "Cloudburst jacket similarity 1.00 sees €229.00 now €205.90",
+      "Ember jacket €139.90 similarity 1.00 shown instead",
     ]);
     expect(words().getByRole("heading", { name: "r2 awaits 2 writes." })).toBeVisible();
-    expect(words().getByText("The customer sees stale results.")).toBeVisible();
+    expect(words().getByText("The client sees stale results.")).toBeVisible();
   });
 
   it("says whether it shows a client's answer or a replica's own data", async () => {
@@ -257,7 +257,7 @@ describe("the search preview", () => {
     expect(await getPanel().findByRole("table")).toBeVisible();
   });
 
-  it("announces that the customer is waiting", async () => {
+  it("announces that the client is waiting", async () => {
     const lastWrite = { term: term(1), logIndex: logIndex(99) };
     const frame = aFrame({
       config: aConfig(3, { readPolicy: "session" }),

@@ -12,12 +12,12 @@ it("names the product that a client wrote but cannot find, then shows the other 
   const lesson = lessonNamed("one-shoe-twice");
   const begun = await initialLessonProgress(lesson);
   expect(findStepSearch({ lesson }, { ...begun, at: 1, step: "answered" })).toMatchObject({
-    shop: clientId(1),
+    clientId: clientId(1),
     sought: { id: "shoe-1", payload: { name: "Winter shoe" }, note: "now “Summer shoe”" },
   });
   expect(findStepSearch({ lesson }, { ...begun, at: 2, step: "said" })).toMatchObject({
-    shop: clientId(3),
-    question: { text: "light sandal for the beach" },
+    clientId: clientId(3),
+    query: { text: "light sandal for the beach" },
   });
 });
 
@@ -32,7 +32,7 @@ it("shows the question's search, none while the client waits, and then its next 
     findStepSearch({ lesson }, { ...begun, at, step });
   expect(shownAt(asked, "asking")).toBeUndefined();
   const first = shownAt(asked, "answered");
-  expect(first).toMatchObject({ shop: clientId(3), question: { text: "red shoe for trail running" } });
+  expect(first).toMatchObject({ clientId: clientId(3), query: { text: "red shoe for trail running" } });
   expect(shownAt(asked + 1, "said")).toBeUndefined();
   expect(shownAt(asked + 2, "said")?.clientId).toBe(first?.clientId);
 });

@@ -199,7 +199,7 @@ function differs(column: SearchColumn): boolean {
 
 function Differences({ columns }: { readonly columns: readonly SearchColumn[] }) {
   return (
-    <ul className="columns gap-1 rows small faint pad-y-1" aria-label="Differences">
+    <ul className="search-differences row wrap small faint" aria-label="Differences">
       {columns.map((column) => (
         <li key={column.replicaId} className={isAnswerWrong(column) ? "ink" : undefined}>
           <b>{shownName(column.replicaId)}</b>: {summarizeSearchFaults(column)}
