@@ -84,9 +84,9 @@ export interface ClassSessionState {
   readonly checks?: { readonly same: number; readonly other: number; readonly cannot: number } | undefined;
   /** The reason why phones do not follow this run; undefined while they do. */
   readonly whyVotesOnly?: string | undefined;
-  /** The query that the lecturer sent to the phones' storefronts outside a lesson. */
+  /** The query that the lecturer sent to the phones outside a lesson. */
   readonly sentSearch?: string | undefined;
-  /** The id of the storefront for which the lecturer has revealed the wrong results. */
+  /** The id of the phones' shop for which the lecturer has revealed the wrong results. */
   readonly toldIn?: string | undefined;
   /** Undefined while the phones show no shop. */
   readonly customers?: ClassCustomers | undefined;

@@ -1,4 +1,4 @@
-// Checks the storefront's stories against the cluster's actual state under random faults.
+// Checks the preview's stories against the cluster's actual state under random faults.
 import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientIds, clientSlotOf, nameOf, type ReplicaId, replicaIds } from "../../../../src/base/ids.ts";
@@ -168,7 +168,7 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
       const story = narratePreview(createStoryContext(state, frame.config), watching);
       met.add(toSentenceTemplate(story.sentence));
       const faults = [
-        // A storefront button needs no question, because the headline motivates it.
+        // A preview button needs no question, because the headline motivates it.
         ...findStyleProblems(story).filter((fault) => !/^no question for/.test(fault)),
         ...findFalseSentences(claimsAbout(comparison, watching), truth, story),
         ...(story.step === undefined ? [] : [findButtonProblem(story.step, truth, state) ?? []].flat()),
@@ -180,7 +180,7 @@ async function read(seed: number, mode: "asynchronous" | "quorum" | "leaderless"
   return { wrong, met };
 }
 
-it("every storefront story is true under random faults", async () => {
+it("every preview story is true under random faults", async () => {
   const met = new Set<string>();
   for (const [seed, mode] of [
     [1, "asynchronous"],

@@ -1,4 +1,4 @@
-// Checks the storefront's results and notes against the replicas' actual data and the ground truth.
+// Checks the preview's results and notes against the replicas' actual data and the ground truth.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import {
@@ -100,7 +100,7 @@ function faultOf(
   return holds ? undefined : `${item.id} at r${server}: “${words}”`;
 }
 
-/** Samples the storefront during random faults. Returns every false claim and every note seen. */
+/** Samples the preview during random faults. Returns every false claim and every note seen. */
 async function read(seed: number, mode: "asynchronous" | "quorum") {
   const rng = rngStream(seed, Stream.faults, 33);
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 12 } as const;
