@@ -1,4 +1,5 @@
 /** Decides whether the search panel's preview or the cluster has the more important news. */
+import type { ResultStory } from "../../store/search/searchState.ts";
 import { selectStory } from "../selectStory.ts";
 import type { StoryContext } from "../storyContext.ts";
 import { findRecentLoss } from "../storyHistory.ts";
@@ -9,6 +10,13 @@ import { narratePreview, type PreviewContext } from "./previewStories.ts";
 function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: StoryContext): boolean {
   const hasLoss = warnsOfLoss === true || losses.doomed > 0 || findRecentLoss(past) !== undefined;
   return explains !== undefined || health.candidates.length > 0 || hasLoss;
+}
+
+/** A wrong vector keeps the headline. There is no next step, because the vectors need the panel's full height. */
+export function narrateResult(context: StoryContext, { sentence, reason, isWrong }: ResultStory): Story {
+  const cluster = selectStory(context.facts);
+  if (isWrong || !isUrgent(cluster, context)) return { sentence, reason };
+  return { sentence: cluster.sentence, reason, ...(cluster.warnsOfLoss && { warnsOfLoss: true }) };
 }
 
 /** Wrong results keep the headline. Correct ones give way to urgent news, and a client's missing answer to an outage. */

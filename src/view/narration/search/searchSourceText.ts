@@ -36,7 +36,7 @@ export function describeShardReplies({ client, parts, outcome }: MergedAnswer): 
 
 export interface AnswerVerdict {
   readonly words: string;
-  readonly tone: "correct" | "down" | "warning" | "lost";
+  readonly tone: "correct" | "neutral" | "down" | "warning" | "lost";
 }
 
 const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];

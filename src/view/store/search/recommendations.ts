@@ -45,6 +45,17 @@ export interface RecommendationList {
   readonly lost: readonly Item[];
 }
 
+export const NO_RECOMMENDATIONS: RecommendationList = {
+  state: "empty",
+  cards: [],
+  missing: [],
+  unsearchable: [],
+  displaced: [],
+  skipped: [],
+  unconfirmed: [],
+  lost: [],
+};
+
 function markOf(
   neighbour: JudgedNeighbour,
   standing: SearchComparison["standing"][number] | undefined,
@@ -126,18 +137,7 @@ export function describeMissingPrice(answer: ReplicaAnswer | undefined): string 
  * afterwards. Wrong ones are hidden, because the client may never see them.
  */
 export function toPendingRecommendations(window: RecommendationList): RecommendationList {
-  return window.state === "right"
-    ? { ...window, state: "waits" }
-    : {
-        state: "waits",
-        cards: [],
-        missing: [],
-        unsearchable: [],
-        displaced: [],
-        skipped: [],
-        unconfirmed: [],
-        lost: [],
-      };
+  return { ...(window.state === "right" ? window : NO_RECOMMENDATIONS), state: "waits" };
 }
 
 function named(items: readonly Item[]): string {

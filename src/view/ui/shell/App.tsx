@@ -149,7 +149,9 @@ function MainView() {
 /** Narrates the run, the followed item or the previewed search. Lessons and puzzles supply their own text. */
 function StageNarration() {
   const isTaught = useView(hasLessonText);
-  const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
+  const isOfSearch = useView(
+    (state) => (isPreviewShown(state) || state.resultStory !== undefined) && state.picture === "stage",
+  );
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
   const followsItem = useView(({ followed }) => followed !== undefined);

@@ -1,13 +1,13 @@
 // While a request is pending, no view presents the previous answer as the answer to it.
 
-import { act, renderHook, waitFor } from "@testing-library/react";
+import { act, render, renderHook, screen, waitFor } from "@testing-library/react";
 import type { ReactNode } from "react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { setQuery, setTextQuery } from "../../../../src/view/controllers/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
-import { useResultPage } from "../../../../src/view/ui/shell/panels/search/result/useResultPage.ts";
+import ResultPage from "../../../../src/view/ui/shell/panels/search/result/ResultPage.tsx";
 import { useSearchPolling } from "../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
 import { useIndexReport } from "../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { useConflicts } from "../../../../src/view/ui/views/conflicts/useConflicts.ts";
@@ -22,7 +22,7 @@ async function renderInPage<Result>(useResult: () => Result) {
   const askOther = () =>
     act(() => setQuery(page, { ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }));
   const wrapper = ({ children }: { children: ReactNode }) => <AppContext value={page}>{children}</AppContext>;
-  return { ...page, askOther, ...renderHook(useResult, { wrapper }) };
+  return { ...page, askOther, wrapper, ...renderHook(useResult, { wrapper }) };
 }
 
 it("withholds the answer and the error of a previous run query", async () => {
@@ -49,8 +49,11 @@ it("keeps search results and conflicts with the query that they answer", async (
 });
 
 it("withholds the index report and the recommendations of a previous run", async () => {
-  const { store, result } = await renderInPage(() => [useIndexReport(), useResultPage().comparison]);
-  await waitFor(() => expect(result.current).not.toContain(undefined));
+  const { store, result, wrapper } = await renderInPage(useIndexReport);
+  render(<ResultPage />, { wrapper });
+  const recommendations = await screen.findByRole("list", { name: "You might also like" });
+  await waitFor(() => expect(result.current).toBeDefined());
   act(() => store.setState(({ runId }) => ({ runId: runId + 1 })));
-  expect(result.current).toEqual([undefined, undefined]);
+  expect(result.current).toBeUndefined();
+  expect(recommendations).not.toBeInTheDocument();
 });

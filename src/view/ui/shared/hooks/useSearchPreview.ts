@@ -71,8 +71,8 @@ export function canPreviewClient({ clients, sharded }: ViewState): boolean {
 }
 
 /** Returns undefined unless the search panel shows a preview and has its results. */
-export function useSearchPreview(): PreviewContext | undefined {
-  const comparison = useView((state) => (isPreviewShown(state) ? state.comparison : undefined));
+export function useSearchPreview(isShown: (state: ViewState) => boolean = isPreviewShown): PreviewContext | undefined {
+  const comparison = useView((state) => (isShown(state) ? state.comparison : undefined));
   const clientId = useView(selectSearchingClient);
   const chosen = useView(({ search }) => search.replicaId);
   const hasClient = useView(canPreviewClient);

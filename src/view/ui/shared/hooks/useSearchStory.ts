@@ -1,16 +1,17 @@
-/** Narrates the search panel's preview. */
-import { narrateSearch } from "../../../narration/search/searchHeadline.ts";
+/** Narrates the search panel's preview, or a result's page. */
+import { narrateResult, narrateSearch } from "../../../narration/search/searchHeadline.ts";
 import { createStoryContext } from "../../../narration/storyContext.ts";
 import type { Story } from "../../../narration/storyTypes.ts";
 import { useEqualView } from "./appContext.ts";
 import { useSearchPreview } from "./useSearchPreview.ts";
 
-/** Returns undefined without a preview, and inside a shard. The object is stable until its text changes. */
+/** Returns undefined without either, and inside a shard. The object is stable until its text changes. */
 export function useSearchStory(): Story | undefined {
   const watching = useSearchPreview();
   return useEqualView((state) => {
-    const { config } = state;
-    if (watching === undefined || config === undefined || state.sharded !== undefined) return undefined;
-    return narrateSearch(createStoryContext(state, config), watching);
+    const { config, resultStory } = state;
+    if (config === undefined || state.sharded !== undefined) return undefined;
+    if (resultStory !== undefined) return narrateResult(createStoryContext(state, config), resultStory);
+    return watching && narrateSearch(createStoryContext(state, config), watching);
   });
 }

@@ -23,6 +23,8 @@ interface ReplicaTabsProps {
   /** Hides the verdicts, while the results have no marks either. */
   readonly hidesMarks: boolean;
   readonly panelId: string;
+  /** Replaces the verdict on a running replica's answer. */
+  readonly judge?: (replicaId: ReplicaId) => AnswerVerdict;
   readonly onChoose: (replicaId: ReplicaId | undefined) => void;
 }
 
@@ -30,7 +32,7 @@ function Verdict({ words, tone }: AnswerVerdict): ReactNode {
   return tone === "correct" ? <Check size="1em" role="img" aria-label={words} /> : words;
 }
 
-export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, onChoose }: ReplicaTabsProps): ReactNode {
+export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, onChoose }: ReplicaTabsProps): ReactNode {
   const isAtRisk = useIsAtRisk();
   const answers = useMemo(
     () => comparison.answers.map((answer) => ({ ...answer, ...markResults(comparison, answer) })),
@@ -39,7 +41,7 @@ export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, onChoose 
   const tabs = answers.map(({ replicaId, alive, products }) => ({
     replicaId,
     name: shownName(replicaId),
-    verdict: hidesMarks ? undefined : alive ? judgeAnswer(products, isAtRisk) : DOWN,
+    verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products, isAtRisk)) : DOWN,
   }));
   if (tabs.length > MAX_TABS) {
     const choices = tabs.map(({ name, verdict }) => ({

@@ -17,26 +17,26 @@ import { MARK_NAMES } from "../../../../views/parts/search/SearchLegend.tsx";
 
 interface ProductActionsProps {
   readonly item: Item;
-  /** The results of a search with the item's own vector. */
-  readonly comparison: SearchComparison;
-  readonly replicaId: ReplicaId | undefined;
+  /** The results of a search with the item's own vector. The shard overview has none. */
+  readonly comparison?: SearchComparison;
+  readonly replicaId?: ReplicaId | undefined;
 }
 
 export function ProductActions({ item, comparison, replicaId }: ProductActionsProps): ReactNode {
   const { store } = useServices();
   const hasHistory = useView((state) => !isLessonOpen(state) && selectSupports(state, "history"));
-  const { rows, strangers } = buildSearchTable(comparison);
+  const { rows, strangers } = comparison ? buildSearchTable(comparison) : { rows: [], strangers: [] };
   const cell = [...rows, ...strangers]
     .find((row) => row.item.id === item.id)
     ?.cells.find((one) => one.replicaId === replicaId);
-  const why = useEqualView(({ feed }) => cell && findWhyQuestion(comparison, cell, item.id, feed));
+  const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));
   const { askWhy } = store.getState();
   const findSimilar = (): void => setQuery({ store }, createSimilarItemsQuery(item));
   const showHistory = (): void => store.setState({ chosenItem: item.id, sheetOpen: false, ...withViews(["history"]) });
   return (
     <div className="buttons">
       <Button onClick={findSimilar}>Find similar</Button>
-      {hasHistory ? <Button onClick={showHistory}>History</Button> : null}
+      {hasHistory && comparison ? <Button onClick={showHistory}>History</Button> : null}
       {why === undefined || cell?.mark === undefined ? null : (
         <Button onClick={() => askWhy(why)}>Why {MARK_NAMES[cell.mark]}?</Button>
       )}

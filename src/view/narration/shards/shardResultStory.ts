@@ -1,0 +1,18 @@
+/** The headline above a result's page in a sharded cluster. */
+import type { ShardFrame } from "../../../model/protocol/frame.ts";
+import type { ResultStory } from "../../store/search/searchState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import type { Story } from "../storyTypes.ts";
+import { selectShardedStory } from "./shardedStories.ts";
+
+function hasUrgentNews({ strength, leader, leaderships, counters, doomedWrites }: ShardFrame): boolean {
+  const lacksLeader = leader === undefined && leaderships.length > 0;
+  const hasLoss = counters.acknowledgedWritesLost + doomedWrites > 0;
+  return lacksLeader || hasLoss || strength.isBlocked === true || strength.together < strength.voters;
+}
+
+/** A wrong vector keeps the headline. Otherwise a failure or a loss takes it. */
+export function narrateShardResult(state: ViewState, { sentence, reason, isWrong }: ResultStory): Story {
+  const news = !isWrong && state.sharded?.shards.some(hasUrgentNews) ? selectShardedStory(state) : undefined;
+  return { sentence: news?.sentence ?? sentence, reason, ...(news?.warnsOfLoss && { warnsOfLoss: true }) };
+}

@@ -1,0 +1,35 @@
+/** Chooses the page's item: from a list, or for imported vectors by a part of its text or id. */
+
+import type { ReactNode } from "react";
+import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import { openResult } from "../../../../../controllers/search.ts";
+import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
+import { SelectField } from "../../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { findImportedItem } from "../../write/importedItems.ts";
+import type { ProductList } from "./useProducts.ts";
+
+export function ProductChooser({ list, product }: { readonly list: ProductList; readonly product: Item }): ReactNode {
+  const { store } = useServices();
+  const dataset = useView(selectDataset);
+  const receipts = useView((state) => state.receipts);
+  const open = (item: Item | undefined): void => openResult({ store }, item);
+  if (isImportedDataset(dataset)) {
+    const choose = (id: string) => open(findImportedItem(dataset, id, receipts));
+    return <RowFinder data={dataset} label="Product" showsFirst={false} onChoose={({ id }) => choose(id)} />;
+  }
+  return (
+    <SelectField
+      label="Product"
+      value={product.id}
+      choices={(list.items.some(({ id }) => id === product.id) ? list.items : [product, ...list.items]).map(
+        ({ id, payload }) => ({ value: id, label: payload.name }),
+      )}
+      row
+      onChoose={(id) => open(list.items.find((item) => item.id === id) ?? product)}
+      onOpen={list.refresh}
+    />
+  );
+}

@@ -1,0 +1,69 @@
+/** The part of a result's page that does not depend on the query. */
+
+import { type ReactNode, useCallback } from "react";
+import { type Address, isClient, isReplica } from "../../../../../../base/ids.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
+import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
+import { updateSearch } from "../../../../../controllers/search.ts";
+import { shownName } from "../../../../../names/shownNames.ts";
+import { describeMissingPrice, getProductStatus } from "../../../../../store/search/recommendations.ts";
+import { SelectField } from "../../../../shared/controls/SelectField.tsx";
+import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../../../shared/hooks/useRunQuery.ts";
+import { ProductActions } from "./ProductActions.tsx";
+import { ProductSummary } from "./ProductSummary.tsx";
+import { Recommendations } from "./Recommendations.tsx";
+import { useClientComparison, usePreviewSource } from "./usePreviewSource.ts";
+import { POLL_INTERVAL_MS } from "./useResultVectors.ts";
+
+function sourceLabel(source: Address): string {
+  return isClient(source) ? `${shownName(source)} (read policy)` : `${shownName(source)} only`;
+}
+
+interface ProductDetailsProps {
+  readonly product: Item;
+  /** The version whose vector is drawn above, if the source has the item. */
+  readonly drawn: Item | undefined;
+}
+
+export function ProductDetails({ product, drawn }: ProductDetailsProps): ReactNode {
+  const { store } = useServices();
+  const k = useView((state) => state.config?.workload.k ?? 5);
+  const shard = useView(({ sharded }) => sharded?.shown);
+  const { choices, source, asked, replica } = usePreviewSource();
+  const { values } = product.embedding;
+  // One extra result, because the nearest neighbour is the product itself.
+  const search = useCallback((session: ClusterSession) => session.ask("search", values, k + 1), [values, k]);
+  const { answer, problem } = useRunQuery(search, { intervalMs: POLL_INTERVAL_MS });
+  const comparison = useClientComparison(answer, asked?.replicaId);
+  const chooseSource = (value: string): void => {
+    const next = choices.filter((choice) => String(choice) === value);
+    updateSearch(
+      { store },
+      { clientId: next.find(isClient) ?? store.getState().search.clientId, replicaId: next.find(isReplica) },
+    );
+  };
+  if (problem !== undefined) return <p className="quiet">Could not load the product: {problem}</p>;
+  if (comparison === undefined) return <p className="quiet">Loading…</p>;
+  const own = comparison.answers.find(({ replicaId }) => replicaId === replica?.replicaId);
+  const held = drawn ?? own?.neighbours.find(({ id }) => id === product.id)?.item;
+  const options = choices.map((choice) => ({ value: String(choice), label: sourceLabel(choice) }));
+  return (
+    <>
+      <ProductSummary
+        item={held ?? product}
+        unpriced={held === undefined ? describeMissingPrice(own) : undefined}
+        standing={getProductStatus(comparison, product.id)}
+      />
+      <ProductActions item={held ?? product} comparison={comparison} replicaId={replica?.replicaId} />
+      {shard === undefined ? null : (
+        <p className="note">
+          Shard {shardName(shard)} holds these products. A client sees the best results from all shards.
+        </p>
+      )}
+      <SelectField label="Preview from" value={String(source)} choices={options} row onChoose={chooseSource} />
+      <Recommendations itemId={product.id} comparison={comparison} asked={asked} replica={replica} />
+    </>
+  );
+}

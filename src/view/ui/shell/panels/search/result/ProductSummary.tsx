@@ -1,0 +1,38 @@
+/** An item's picture, name, price and text. */
+
+import type { ReactNode } from "react";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import type { ProductStatus } from "../../../../../store/search/recommendations.ts";
+import { formatProductCategory, formatProductSubtitle, ProductTile } from "./ProductTile.tsx";
+
+const standingText: Readonly<Record<ProductStatus, string>> = {
+  known: "",
+  deleted: "This product was deleted.",
+  unconfirmed: "No write of this product has been acknowledged yet.",
+  lost: "The latest write of this product was acknowledged, then permanently lost.",
+  deleteLost: "This product’s deletion was acknowledged, then permanently lost.",
+  nowhere: "No replica finds this product any more. It was deleted or changed.",
+};
+
+interface ProductSummaryProps {
+  readonly item: Item;
+  /** The text instead of a price when the asked replica did not return the product; undefined otherwise. */
+  readonly unpriced?: string | undefined;
+  readonly standing?: ProductStatus;
+}
+
+export function ProductSummary({ item, unpriced, standing = "known" }: ProductSummaryProps): ReactNode {
+  const { payload } = item;
+  return (
+    <article className="product-summary rows gap-3 frame raised pad-y-3 pad-x-3" aria-label={payload.name}>
+      <ProductTile payload={payload} />
+      <div>
+        <p className="small quiet breaks">{formatProductCategory(payload)}</p>
+        <h3 className="large">{payload.name}</h3>
+        <p className="strong">{unpriced ?? formatProductSubtitle(payload)}</p>
+      </div>
+      {standing === "known" ? null : <p className="small warning whole-row">{standingText[standing]}</p>}
+      {payload.kind === "product" ? <p className="small quiet whole-row">{payload.description}</p> : null}
+    </article>
+  );
+}

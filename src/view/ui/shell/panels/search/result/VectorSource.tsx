@@ -1,0 +1,66 @@
+/** Says whose vector a result's page shows, and offers the other replicas' vectors. */
+import { type ReactNode, useId } from "react";
+import { formatClock } from "../../../../../../base/formatTime.ts";
+import type { ReplicaId } from "../../../../../../base/ids.ts";
+import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
+import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
+import { openResult, updateSearch } from "../../../../../controllers/search.ts";
+import type { AnswerVerdict } from "../../../../../narration/search/searchSourceText.ts";
+import { formatSimilarity } from "../../../../../narration/search/similarityText.ts";
+import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
+import { LinkButton } from "../../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
+import { MAX_TABS, ReplicaTabs } from "../ReplicaTabs.tsx";
+import { SourceLine } from "../ResultRow.tsx";
+import type { ListedVectors } from "./useResultVectors.ts";
+
+function judgeCopy({ copies, latest }: ResultVectors, replicaId: ReplicaId): AnswerVerdict {
+  const held = copies.find((copy) => copy.replicaId === replicaId)?.held;
+  if (held === undefined) return { words: "none", tone: latest === undefined ? "neutral" : "warning" };
+  const isWrong = held.status !== "current" && held.status !== "unacknowledged";
+  return { words: formatSimilarity(held.score), tone: isWrong ? "warning" : "neutral" };
+}
+
+export function VectorSource({
+  listing,
+  vectors,
+  children,
+}: ListedVectors & { readonly children: ReactNode }): ReactNode {
+  const services = useServices();
+  const isOverview = useView(isShardOverview);
+  const comparison = useView((state) => state.comparison);
+  const sentAt = useView(({ search }) => (listing.source === "sent" ? search.sent?.at : undefined));
+  const chosen = useView(({ search }) => search.replicaId ?? listing.replicaId);
+  const panelId = useId();
+  if (isOverview || sentAt !== undefined || comparison === undefined) {
+    const compare = (): void => {
+      services.store.getState().showShard(vectors.shard);
+      openResult(services, listing.item);
+    };
+    return (
+      <>
+        <SourceLine label={sentAt === undefined ? "Preview:" : `Sent at ${formatClock(sentAt)}:`}>
+          {isOverview ? `in shard ${shardName(vectors.shard)}. ` : ""}
+          <LinkButton onPress={compare}>Compare the replicas{sentAt === undefined ? "" : " now"}</LinkButton>
+        </SourceLine>
+        {children}
+      </>
+    );
+  }
+  const role = comparison.answers.length > MAX_TABS ? "group" : "tabpanel";
+  return (
+    <>
+      <ReplicaTabs
+        comparison={comparison}
+        chosen={chosen}
+        hidesMarks={false}
+        panelId={panelId}
+        judge={(replicaId) => judgeCopy(vectors, replicaId)}
+        onChoose={(replicaId) => updateSearch(services, { replicaId })}
+      />
+      <section id={panelId} className="vector-panel column" role={role} aria-label="Similarity to the query">
+        {children}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+/** The source of the recommendations: a replica, or a client with its read policy. */
+
+import { useShallow } from "zustand/react/shallow";
+import { type Address, clientIds, isClient, isReplica, type ReplicaId } from "../../../../../../base/ids.ts";
+import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
+import type { ReplicaSummary } from "../../../../../store/runState.ts";
+import { getAnswerViaReplica } from "../../../../../store/search/clientResults.ts";
+import type { ReadPrediction } from "../../../../../store/search/readPrediction.ts";
+import { useView } from "../../../../shared/hooks/appContext.ts";
+import { useAnsweringReplica } from "../../../../shared/hooks/useAnsweringReplica.ts";
+import { canPreviewClient } from "../../../../shared/hooks/useSearchPreview.ts";
+
+export interface PreviewSource {
+  readonly choices: readonly Address[];
+  readonly source: Address | undefined;
+  /** Set if the source is a client. */
+  readonly asked: ReadPrediction | undefined;
+  readonly replica: ReplicaSummary | undefined;
+}
+
+export function usePreviewSource(): PreviewSource {
+  const replicas = useView((state) => state.replicas);
+  const clients = useView((state) => (canPreviewClient(state) ? state.clients.length : 0));
+  const chosen = useView(({ search }) => search.replicaId ?? search.clientId);
+  const choices: readonly Address[] = [...clientIds(clients), ...replicas.map(({ replicaId }) => replicaId)];
+  const source = choices.find((known) => known === chosen) ?? choices[0];
+  const asked = useAnsweringReplica(source !== undefined && isClient(source) ? source : undefined);
+  const replicaId: ReplicaId | undefined = source === undefined || !isReplica(source) ? asked?.replicaId : source;
+  return { choices, source, asked, replica: replicas.find((known) => known.replicaId === replicaId) };
+}
+
+/** Replaces the own answer of a client's replica with the answer that it would return, which may be a merged one. */
+export function useClientComparison(
+  comparison: SearchComparison | undefined,
+  server: ReplicaId | undefined,
+): SearchComparison | undefined {
+  const { config, replicas, cuts } = useView(useShallow(({ config, replicas, cuts }) => ({ config, replicas, cuts })));
+  if (comparison === undefined || config === undefined || server === undefined) return comparison;
+  const returned = getAnswerViaReplica(comparison, { config, replicas, cuts }, server);
+  const answers = comparison.answers.map((own) =>
+    own.replicaId === server && returned ? { ...returned, replicaId: server } : own,
+  );
+  return { ...comparison, answers };
+}

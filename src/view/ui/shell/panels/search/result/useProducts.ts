@@ -1,0 +1,33 @@
+/** The item of a result's page, and the items to choose from. */
+
+import { useMemo } from "react";
+import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
+import type { Item } from "../../../../../../model/protocol/item.ts";
+import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { useView } from "../../../../shared/hooks/appContext.ts";
+import { importedItemOrFirst } from "../../write/importedItems.ts";
+import { type ItemList, useItems } from "../../write/useItems.ts";
+
+/** Limit of products in the list. Others can be found by searching. */
+const MAX_LISTED_PRODUCTS = 2_000;
+
+export interface ProductList extends ItemList {
+  /** The page's item, in its latest version if the list has it; undefined when there are no items. */
+  readonly product: Item | undefined;
+}
+
+/** Imported vectors can be too many to list, so their list has only the page's item. */
+export function useProducts(): ProductList {
+  const dataset = useView(selectDataset);
+  const wanted = useView((state) => state.search.item);
+  const receipts = useView((state) => state.receipts);
+  const { items: listed, problem, refresh } = useItems(!isImportedDataset(dataset));
+  const items = useMemo(
+    () => (isImportedDataset(dataset) ? importedItemOrFirst(dataset, wanted?.id, receipts) : listed),
+    [dataset, wanted, receipts, listed],
+  );
+  // The chosen product stays, even if it was deleted or is not confirmed yet.
+  const first = useMemo(() => items.toSorted((one, other) => (one.id < other.id ? -1 : 1))[0], [items]);
+  const product = wanted === undefined ? first : (items.find(({ id }) => id === wanted.id) ?? wanted);
+  return { items: items.slice(0, MAX_LISTED_PRODUCTS), product, problem, refresh };
+}

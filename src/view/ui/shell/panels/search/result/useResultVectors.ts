@@ -1,0 +1,82 @@
+/** Finds the open result in its list, and keeps its vectors up to date. */
+import { useCallback } from "react";
+import { compareVersions, type Item } from "../../../../../../model/protocol/item.ts";
+import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
+import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
+import type { PreviewContext } from "../../../../../narration/search/previewStories.ts";
+import type { Listing } from "../../../../../narration/search/resultExplanation.ts";
+import { selectSentSearch } from "../../../../../store/search/searchPanel.ts";
+import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
+import { selectSentQuery, selectShardPreview } from "../../../../../store/shards/shownSearch.ts";
+import type { ViewState } from "../../../../../store/viewStore.ts";
+import { useEqualView, useView } from "../../../../shared/hooks/appContext.ts";
+import { type RunQueryResult, useRunQuery } from "../../../../shared/hooks/useRunQuery.ts";
+import { useSearchPreview } from "../../../../shared/hooks/useSearchPreview.ts";
+
+export const POLL_INTERVAL_MS = 500;
+
+export interface ListedVectors {
+  readonly listing: Listing;
+  readonly vectors: ResultVectors;
+}
+
+/** A preview follows the run, so it may have another version by now. It can also have several, as siblings. */
+function findInPreview(source: Listing["source"], item: Item, results: readonly Item[]): Listing {
+  const versions = results.filter(({ id }) => id === item.id);
+  const listed = versions.find(({ version }) => compareVersions(version, item.version) === 0) ?? versions[0];
+  return { source, item: listed ?? item, rank: listed && results.indexOf(listed) + 1, resultCount: results.length };
+}
+
+function findInSent(item: Item, results: readonly { readonly id: string; readonly score: number }[]): Listing {
+  const hit = results.find(({ id }) => id === item.id);
+  return {
+    source: "sent",
+    item,
+    rank: hit && results.indexOf(hit) + 1,
+    score: hit?.score,
+    resultCount: results.length,
+  };
+}
+
+function selectShardListing(state: ViewState, item: Item): Listing | undefined {
+  const sent = selectSentQuery(state);
+  if (sent !== undefined) {
+    const { answer } = sent;
+    const hasArrived = answer !== undefined && answer.endedAt <= state.virtualNow;
+    return hasArrived ? findInSent(item, answer.neighbours) : findInPreview("unanswered", item, []);
+  }
+  const preview = selectShardPreview(state);
+  return preview && findInPreview(preview.outcome === "none" ? "unanswered" : "merged", item, preview.items.returned);
+}
+
+function selectListing(state: ViewState, item: Item, preview: PreviewContext | undefined): Listing | undefined {
+  if (isShardOverview(state)) return selectShardListing(state, item);
+  const sent = selectSentSearch(state);
+  if (sent !== undefined)
+    return sent.outcome === "pending" ? findInPreview("unanswered", item, []) : findInSent(item, sent.neighbours);
+  if (preview === undefined) return undefined;
+  const { answer, mergedCount, replicaId } = preview;
+  if (answer === undefined) return findInPreview("unanswered", item, []);
+  const results = answer.products.filter(({ isShown }) => isShown).map((result) => result.item);
+  if (mergedCount !== undefined) return findInPreview("merged", item, results);
+  return { ...findInPreview("replica", item, results), replicaId };
+}
+
+/** There is no answer without an item and a query. */
+export function useResultVectors(item: Item | undefined): RunQueryResult<ListedVectors | undefined> {
+  const query = useView((state) => state.query.vector);
+  const preview = useSearchPreview((state) => state.answeredQuery.vector === query);
+  const listing = useEqualView((state) => item && selectListing(state, item, preview));
+  const ask = useCallback(
+    async (session: ClusterSession) => {
+      if (query === undefined || listing === undefined) return undefined;
+      return {
+        listing,
+        vectors: await session.ask("resultVectors", { query, item: listing.item, score: listing.score }),
+      };
+    },
+    [query, listing],
+  );
+  const result = useRunQuery(ask, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
+  return result.answer === undefined || result.answer.listing.item.id === item?.id ? result : {};
+}
