@@ -26,7 +26,7 @@ import type {
 } from "../model/protocol/search/searchComparison.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import { embedWithModel } from "../model/vector/embeddingModels.ts";
-import type { AnyHostedRun } from "./hostedShardedRun.ts";
+import type { HostedRun } from "./hostedRun.ts";
 import { QueryError } from "./queryError.ts";
 import { type ReplicaSearchResult, toNeighbour } from "./replicaHost.ts";
 
@@ -35,7 +35,7 @@ export function listGroundTruthItems(state: ClusterState): readonly Item[] {
   return [...listAcknowledgedItems(monitorOf(state).truth)].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-export type SearchableRun = Pick<AnyHostedRun, "look" | "isExact">;
+export type SearchableRun = Pick<HostedRun, "look" | "isExact">;
 
 function searchGroundTruth(state: ClusterState, query: Float32Array, k: number): readonly JudgedNeighbour[] {
   const model = modelInUse(state.workload, state.config.workload.clients);

@@ -112,6 +112,20 @@ test("the headline keeps its size, and the field shows a long product name whole
   expect(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
+test("a sharded preview shows what dead machines cost, and leaves the run unchanged", async ({ page }) => {
+  const actions = ["m1", "m2", "m3"].map((machine) => ({ at: "1s", do: "crash", machine }));
+  await page.goto(`./#${createPausedLink(compileInputs({ shards: { count: 6, machines: 6 }, actions }), seconds(5))}`);
+  await dismiss(page, "Opened a shared run");
+  const hash = await runHash(page);
+  const panel = await openPanel(page, "Search");
+  await expect(headline(page)).toHaveText("Shard A would not answer.");
+  await expect(panel.getByText("missing from A: no reply")).toHaveCount(2);
+  await expectAccessible(page, "a sharded preview");
+  await panel.getByRole("textbox").fill("tent");
+  await expect(panel.getByRole("listitem").first()).toContainText(/tent/i);
+  expect(await runHash(page)).toBe(hash);
+});
+
 test("a search sent from inside a shard goes to all shards", async ({ page }) => {
   await page.goto(`./#${createPausedLink(compileInputs({ shards: { count: 3, machines: 3 } }), seconds(2))}`);
   await dismiss(page, "Opened a shared run");

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
-import { after, seconds } from "../../src/base/units.ts";
+import { after, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
@@ -145,6 +145,17 @@ describe("the preview of a sharded search", () => {
     const { inputs } = await session.inputs();
     expect(replay(inputs, datasetByName(inputs.config.workload.dataset), at).hash()).toBe(runHash);
   });
+});
+
+it("reports only the last of several sharded searches that a client sends at one instant", async () => {
+  const { session, item } = await open({ shards: { count: 3, machines: 3 } });
+  for (const k of [1, 2, 3]) await session.command({ kind: "search", client: C1, values: item.embedding.values, k });
+  const lengths = new Set<number | undefined>();
+  for (let elapsed = 1; elapsed < 100; elapsed += 1) {
+    await session.runTo(millis(1_000 + elapsed));
+    lengths.add((await session.pull()).sharded?.lastCommanded?.neighbours.length);
+  }
+  expect([...lengths]).toEqual([undefined, 3]);
 });
 
 describe("a sent search without shards", () => {

@@ -24,8 +24,9 @@ export function useDisplayedSearch(): MergedAnswer | undefined {
   const now = useView((state) => state.virtualNow);
   const commanded = useView((state) => state.sharded?.lastCommanded);
   const showsOmission = useView((state) => selectShownWrongAnswer(state)?.isOmitted);
-  const found =
-    own && [commanded, ...(answers ?? [])].find((one) => one?.client === own.clientId && one.askedAt === own.at);
+  // The recent answers may include another query of the same instant, so they are only a fallback.
+  const candidates = own && commanded && commanded.askedAt > own.at ? answers : [commanded];
+  const found = own && candidates?.findLast((one) => one?.client === own.clientId && one.askedAt === own.at);
   // Frames carry only the last few searches, so save the result of the user's own.
   useEffect(() => {
     const { sent } = store.getState().search;

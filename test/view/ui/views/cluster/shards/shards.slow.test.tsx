@@ -186,7 +186,10 @@ describe("a sharded cluster", () => {
   });
 
   it("clears a search from an abandoned future or an undone step", async () => {
-    const { user, session, store } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
+    const { emit, user, session, store } = await renderApp({
+      frame: captureShardedFrame(shardedRunWith()),
+      shows: "plain",
+    });
     await grid();
     const search = (at: number) =>
       act(async () => updateSearch({ store }, { sent: { clientId: clientId(1), at: seconds(at), label: "boots" } }));
@@ -197,6 +200,7 @@ describe("a sharded cluster", () => {
     await search(1);
     await user.keyboard("{Control>}z{/Control}");
     await waitFor(() => expect(session.opened).toHaveLength(1));
+    await emit({ runId: store.getState().runId + 1 });
     await waitFor(() => expect(store.getState().search.sent).toBeUndefined());
   });
 
