@@ -71,6 +71,7 @@ async function share(page: Page): Promise<{ readonly address: string; readonly h
   await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog", { name: "Share this moment" });
   const address = await dialog.getByLabel("Link", { exact: true }).inputValue();
+  await dialog.getByText("Terminal commands and run hash").click();
   const hash = /Run hash ([0-9a-f]{16})/.exec(await dialog.innerText())?.[1] ?? "";
   await page.keyboard.press("Escape");
   return { address, hash };

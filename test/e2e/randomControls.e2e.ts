@@ -104,6 +104,7 @@ async function exportRun(page: Page): Promise<{ readonly path: string; readonly 
   await chooseFromMainMenu(page, /^Commands/);
   await page.getByRole("dialog").getByRole("combobox").fill("Share");
   await page.getByRole("option", { name: /^Share/ }).click();
+  await page.getByText("Terminal commands and run hash").click();
   const text = await page
     .getByRole("dialog")
     .filter({ hasText: /Run hash [0-9a-f]{16}/ })

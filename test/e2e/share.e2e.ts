@@ -45,6 +45,7 @@ async function share(page: Page): Promise<Shared> {
   await chooseFromMainMenu(page, /^Share/);
   const dialog = page.getByRole("dialog", { name: "Share this moment" });
   const address = await dialog.getByLabel("Link", { exact: true }).inputValue();
+  await dialog.getByText("Terminal commands and run hash").click();
   const text = await dialog.innerText();
   const hash = /Run hash ([0-9a-f]{16})/.exec(text)?.[1] ?? "";
   const at = /as it is at ([\d.]+ s)/.exec(text)?.[1] ?? "";

@@ -21,19 +21,42 @@ const column = strictRecord({
   hasController: flag,
 });
 
+/** The longest query or item id, in characters, that is saved with a search. */
+export const MAX_SAVED_QUERY_LENGTH = 1_000;
+
+const shortText = z.optional(z.string().check(z.maxLength(MAX_SAVED_QUERY_LENGTH)));
+
+/** Without `text` and `similarTo`, the query is the dataset's example. */
+const search = strictRecord({
+  text: shortText,
+  /** The id of the item whose vector is the query. */
+  similarTo: shortText,
+  /** The search panel's page. Absent if the panel is closed. */
+  page: z.optional(oneOf(["results", "options", "item"])),
+  /** The id of the result whose page is open. */
+  result: shortText,
+  /** The id of the result that is marked on the map. */
+  marked: shortText,
+  replica: z.optional(ordinal),
+  client: z.optional(count),
+});
+
+export type SavedSearch = z.infer<typeof search>;
+
 export const savedSelectionSchema = strictRecord({
   /** The open shard, counted from 0. */
   shard: z.optional(count),
   /** The selected replica, or the replica that the map shows. r1 is 1. */
   replica: z.optional(ordinal),
   pair: z.optional(z.tuple([ordinal, ordinal])),
-  /** The id of the history's product, or of the item whose neighbours the map shows. */
+  /** The id of the history's product. In a released link to the map, it stands for `search.similarTo`. */
   item: z.optional(z.string()),
   /** The id of the item that is followed through the cluster. */
   followed: z.optional(z.string()),
   /** The Write panel's client. c1 is 1. */
   client: z.optional(count),
-  /** The map's search text. A sharded cluster has none, because its searches are part of the run. */
+  search: z.optional(search),
+  /** In a released link to the map, this stands for `search.text`. */
   query: z.optional(z.string()),
   spacetime: z.optional(z.union([event, message])),
   /** The subject of the open explanation. A `fact` is an entry of the Events panel. */

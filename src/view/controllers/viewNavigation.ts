@@ -1,7 +1,11 @@
-/** Tells which views the user has opened, and leaves the views that hide the open run. */
+/** Tells which views the user has opened, leaves the views that hide the open run, and opens a search on the map. */
+import type { ReplicaId } from "../../base/ids.ts";
 import type { ReplicaPair } from "../../model/protocol/search/searchComparison.ts";
 import { selectLessonProgress } from "../store/lessons/lessonProgress.ts";
 import { listOpenViews, withViews } from "../store/openViews.ts";
+import { predictRead } from "../store/search/readPrediction.ts";
+import { selectSearchingClient, selectSentSearch } from "../store/search/searchPanel.ts";
+import { isShardOverview } from "../store/shards/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { isPageView, type MainViewName } from "../store/views.ts";
 import { isWatchingDrillRun } from "./drillNavigation.ts";
@@ -34,4 +38,26 @@ export function closePageViews({ store }: Pick<AppServices, "store">): void {
 export function showSearchPair({ store }: Pick<AppServices, "store">, mapPair: ReplicaPair): void {
   store.getState().showPicture("map");
   if (store.getState().picture === "map") store.setState({ mapPair });
+}
+
+/** The replica whose results the search panel shows. Undefined if they are merged from several shards. */
+function findShownReplica({ store, frames }: Pick<AppServices, "store" | "frames">): ReplicaId | undefined {
+  const state = store.getState();
+  if (isShardOverview(state)) return undefined;
+  const client = state.sharded ? undefined : selectSearchingClient(state);
+  const usual = client && frames.latest ? predictRead(frames.latest, client) : state.replicas[0];
+  return state.search.replicaId ?? selectSentSearch(state)?.answeredBy ?? usual?.replicaId;
+}
+
+/** Opens the map of the replica that the search panel shows, and marks one result of the query on it. */
+export function showOnMap(services: Pick<AppServices, "store" | "frames">, itemId: string): void {
+  const { store } = services;
+  store.getState().showPicture("map");
+  const { picture, query } = store.getState();
+  if (picture !== "map") return;
+  store.setState({
+    mapPair: undefined,
+    mapReplica: findShownReplica(services),
+    mapMark: { itemId, query: query.vector },
+  });
 }

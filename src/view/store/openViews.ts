@@ -39,6 +39,8 @@ export interface OpenViews {
   readonly mapReplica: ReplicaId | undefined;
   /** Set while the embedding map shows one search on two replicas, side by side. */
   readonly mapPair: ReplicaPair | undefined;
+  /** The result that the user asked to see on the map, and the vector of its query. */
+  readonly mapMark: { readonly itemId: string; readonly query: Float32Array | undefined } | undefined;
   readonly compareChoices: CompareChoices | undefined;
 }
 
@@ -67,6 +69,7 @@ export function withViews(pictures: readonly MainViewName[], before?: ViewsAndSh
     spacetimeSelection: kept("spacetime")?.spacetimeSelection,
     mapReplica: kept("map")?.mapReplica,
     mapPair: kept("map")?.mapPair,
+    mapMark: kept("map")?.mapMark,
     compareChoices: kept("compare")?.compareChoices,
   };
 }

@@ -140,7 +140,7 @@ interface Labelled extends Point {
 /** Distances in pixels between a point and its name, sideways and vertically, in the order in which they are tried. */
 const X_OFFSETS = [16, 30, 48, 72, 100];
 // A small map scales the offsets down but not the font, so it needs the large values.
-const Y_OFFSETS = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185, 225, 270, 320, 375, 435];
+const Y_OFFSETS = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185, 225, 270, 320, 375, 435, 520, 610];
 
 /** Places a label for each point, preferably on the side away from `middle`. Offsets are multiplied by `unit`. */
 export function placeItemLabels(
@@ -157,13 +157,16 @@ export function placeItemLabels(
   // The later rounds move names that are in the way of others.
   for (const { point, at } of [...order, ...order, ...order]) {
     placed.delete(at);
-    const costOfBox = (box: Box) => {
+    // A cost that reaches `limit` need not be exact.
+    const costOfBox = (box: Box, limit: number): number => {
       // Two names in one line need more than a space between them.
       const wide = inflateBox({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
       const names = [...placed.values()].filter((other) => overlapArea(wide, other) > 0).length;
       const words = taken.filter((other) => overlapArea(inflateBox(box, 4), other) > 0).length;
       const cross = distanceToBox(middle, box) < 14 * unit ? 900 : 0;
       const hidden = points.filter((other) => distanceToBox(other, box) < 11 * unit).length;
+      const overlaps = cross + 3_000 * names + 1_500 * words + 300 * hidden;
+      if (overlaps >= limit) return overlaps;
       const lines = points.filter((other) => segmentIntersectsBox({ a: middle, b: other }, box)).length;
       // A line that crosses another line or passes another point leads the eye to the wrong name.
       const leader = { a: point, b: calloutEnd(point, box) };
@@ -176,7 +179,7 @@ export function placeItemLabels(
             segmentsCross(leader, known) || segmentIntersectsBox(leader, other) || segmentIntersectsBox(known, box)
           );
         }).length;
-      return cross + 3_000 * names + 1_500 * words + 300 * hidden + 60 * lines + 150 * mistakes;
+      return overlaps + 60 * lines + 150 * mistakes;
     };
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (const isRight of [true, false]) {
@@ -189,7 +192,8 @@ export function placeItemLabels(
           const y = point.y - point.height / 2 + off * unit;
           // In a narrow viewport, a long label does not fit beside its point and goes above or below it.
           const box = clampToViewport({ x, y, width: point.width, height: point.height }, width, height);
-          const cost = least + (box.x === x ? 0 : 120) + costOfBox(box);
+          const cost =
+            least + (box.x === x ? 0 : 120) + costOfBox(box, (best?.cost ?? Number.POSITIVE_INFINITY) - least);
           if (cost < (best?.cost ?? Number.POSITIVE_INFINITY)) best = { box, cost };
         }
       }

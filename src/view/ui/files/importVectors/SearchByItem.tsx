@@ -11,9 +11,16 @@ import { FieldError } from "../../shared/controls/Field.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
-export default function SearchByItem({ data, wanted }: { readonly data: ImportedDataset; readonly wanted: number }) {
+interface SearchByItemProps {
+  readonly data: ImportedDataset;
+  readonly wanted: number;
+  /** Leaves out the introduction and the first rows, which otherwise show until there is a query. */
+  readonly isCompact: boolean;
+}
+
+export default function SearchByItem({ data, wanted, isCompact }: SearchByItemProps) {
   const services = useServices();
-  const isOpen = useView(({ query }) => query.vector !== undefined);
+  const isBare = useView(({ query }) => query.vector !== undefined) || isCompact;
   const problem = useView(({ query }) => query.problem);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
@@ -22,9 +29,9 @@ export default function SearchByItem({ data, wanted }: { readonly data: Imported
   };
   return (
     <div className="rows">
-      <RowFinder data={data} label="Search by item" showsFirst={!isOpen} wanted={wanted} onChoose={choose} />
+      <RowFinder data={data} label="Search by item" showsFirst={!isBare} wanted={wanted} onChoose={choose} />
       {problem === undefined ? null : <FieldError>{problem}</FieldError>}
-      {isOpen ? null : (
+      {isBare ? null : (
         <>
           <p className="note">Ask every replica for an item’s nearest neighbours, and see where the results differ.</p>
           <p className="note">{NO_EMBEDDING_MODEL_MESSAGE}</p>

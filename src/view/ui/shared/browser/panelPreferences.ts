@@ -31,8 +31,8 @@ function selectPanels(state: ViewState): UiPreferences {
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */
 export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "search" | "hash">): () => void {
   const { all, panel, foot, keys } = getInitialPanels(address);
-  // A link to a followed item may have opened the panel already.
-  const sheetOpen = panel || store.getState().isFollowing;
+  // A link to a search or a followed item may have opened the panel already.
+  const sheetOpen = panel || store.getState().sheetOpen;
   store.setState({ showsMarks: all, sheetOpen, footOpen: foot, singleKeys: keys });
   const isKept = isPlainVisit(address);
   return store.subscribe((now, before) => {

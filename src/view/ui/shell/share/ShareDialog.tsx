@@ -63,16 +63,30 @@ function VectorNote({ content }: { readonly content: RunContent }) {
   );
 }
 
-/** Says how to start a class session, or how to use the one that is running. */
-function ClassSessionNote() {
-  if (getLecturerToken() !== undefined) {
-    return <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>;
-  }
+function TerminalCommands({ hash }: { readonly hash: string | undefined }) {
   return (
-    <p className="note">
-      To let students answer by phone, start a class session with{" "}
-      <ShellCommand>npx --no-install replicascope --share</ShellCommand>.
-    </p>
+    <details>
+      <summary>Terminal commands and run hash</summary>
+      <div className="rows note pad-y-2">
+        <p>
+          To serve this page on your local network, run <ShellCommand>npm start -- --host</ShellCommand>. It prints the
+          network address.
+        </p>
+        {getLecturerToken() === undefined ? (
+          <p>
+            To also let students answer by phone, start a class session with{" "}
+            <ShellCommand>npx --no-install replicascope --share</ShellCommand> instead.
+          </p>
+        ) : null}
+        <p>
+          To reproduce the run hash from the file without a browser, run{" "}
+          <ShellCommand>npm run -s sim -- file.json</ShellCommand>.
+        </p>
+        <p>
+          Run hash <span className="breaks mono">{hash}</span>
+        </p>
+      </div>
+    </details>
   );
 }
 
@@ -156,22 +170,19 @@ export default function ShareDialog() {
         note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
         isMain={!framed.isLesson}
       />
-      {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
       <div className="columns rows gap-4 tops">
         <ShareQrCode page={page} onPage={setPage} target={forPhones} />
-        <div className="rows starts">
-          <p className="note">
-            Run hash <span className="breaks mono">{content.place.hash}</span>
-          </p>
+        <div className="rows gap-3">
+          {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
           <DownloadButtons content={content} page={page} />
-          <ClassSessionNote />
-          <p className="note">
-            The file is a scenario. Drop it on this page, or reproduce the same run hash without a browser using{" "}
-            <ShellCommand>npm run -s sim -- file.json</ShellCommand>.
-          </p>
+          <p className="note">The file is a scenario. Drop it on this page to open it.</p>
           <VectorNote content={content} />
+          {getLecturerToken() === undefined ? null : (
+            <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>
+          )}
         </div>
       </div>
+      <TerminalCommands hash={content.place.hash} />
     </DialogFrame>
   );
 }

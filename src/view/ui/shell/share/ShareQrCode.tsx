@@ -9,7 +9,6 @@ import { InputField } from "../../shared/controls/InputField.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { QrCode } from "../../shared/controls/QrCode.tsx";
 import { leaveFullscreen, onFullscreenExit } from "../../teaching/presenter/presentationLifecycle.ts";
-import { ShellCommand } from "./ShellCommand.tsx";
 import { parsePublicUrl, type ShareTarget } from "./shareTarget.ts";
 
 const MAX_DISPLAYED_URL_LENGTH = 100;
@@ -83,9 +82,8 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
       }}
     >
       <p>
-        Phones cannot reach {new URL(page).host || "a file on this computer"}. Serve the page on your local network with{" "}
-        <ShellCommand>npx --no-install replicascope --share</ShellCommand> or{" "}
-        <ShellCommand>npm start -- --host</ShellCommand>, then enter the network address that the command prints.
+        Phones cannot reach {new URL(page).host || "a file on this computer"}. For a QR code, enter this page’s address
+        on your local network. The terminal commands below serve it there.
       </p>
       <InputField
         label="Network address of this page"

@@ -179,12 +179,14 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
 /** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
 async function restoreView(
   services: AppServices,
-  { picture, selected = {} }: RunContent,
+  { picture, scene, selected = {} }: RunContent,
   isNew: boolean,
 ): Promise<void> {
   const { store } = services;
   const view = isMainViewName(picture) && picture !== "drill" ? picture : "stage";
-  await restoreSelection(services, view, selected);
+  // A lesson decides which search its scene shows.
+  const isInLesson = scene !== undefined && scene.step !== "free";
+  await restoreSelection(services, view, isInLesson ? { ...selected, search: undefined } : selected);
   const state = store.getState();
   // The tab's run may be restored behind the drill's table.
   if (state.requestedViews !== undefined || (!isNew && isDrillShown(state))) return;

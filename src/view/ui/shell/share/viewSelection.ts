@@ -1,16 +1,15 @@
 /** Captures what is selected in the open view for a link or an autosave, and selects it again. */
 
 import { micros } from "../../../../base/units.ts";
-import type { SavedSelection } from "../../../../data/link/savedSelection.ts";
+import type { SavedSearch, SavedSelection } from "../../../../data/link/savedSelection.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { setQuery, setTextQuery } from "../../../controllers/search.ts";
-import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
 import type { CompareChoices } from "../../../store/openViews.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { MainViewName } from "../../../store/views.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
+import { captureSearch, restoreSearch } from "./savedSearch.ts";
 
 function captureChoices({ compareChoices, branches }: ViewState): SavedSelection["compare"] {
   if (compareChoices === undefined) return undefined;
@@ -34,20 +33,10 @@ function restoreChoices({ compare }: SavedSelection, { config, branches }: ViewS
   return { ...compare, branch: branches[compare.branch ?? -1]?.id, columns };
 }
 
-/** A search across shards is a command, so repeating it would change the run. */
-function captureQuery({ query, sharded }: ViewState): SavedSelection {
-  if (sharded !== undefined || query.isExample === true) return {};
-  return { item: query.itemId, query: query.text === "" ? undefined : query.text };
-}
-
-async function restoreQuery(services: AppServices, { item, query }: SavedSelection): Promise<void> {
-  const { store, session } = services;
-  if (store.getState().sharded !== undefined) return;
-  if (query !== undefined) await setTextQuery(services, query);
-  else if (item !== undefined) {
-    const found = (await session.ask("items")).find(({ id }) => id === item);
-    if (found !== undefined) setQuery({ store }, createSimilarItemsQuery(found));
-  }
+/** Released links have a query only with the map. */
+function readSearch(picture: MainViewName, { search, query, item }: SavedSelection): SavedSearch | undefined {
+  if (search !== undefined || picture !== "map") return search;
+  return query ? { text: query } : item ? { similarTo: item } : undefined;
 }
 
 /** A question about a stale search result belongs to that search, which a link does not hold. */
@@ -77,12 +66,12 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
     spacetime: spacetimeSelection,
     why: captureWhy(state),
     compare: captureChoices(state),
+    search: captureSearch(state),
     ...captureFollowing(state),
     ...(picture === "history" && { item: state.chosenItem }),
     ...(picture === "map" && {
       replica: state.mapReplica,
       pair: state.mapPair && [...state.mapPair],
-      ...captureQuery(state),
     }),
   };
   return Object.values(saved).some((value) => value !== undefined) ? saved : undefined;
@@ -98,7 +87,8 @@ export async function restoreSelection(
   const { sharded, replicas } = store.getState();
   const hasShard = saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0);
   store.getState().showShard(hasShard ? saved.shard : undefined);
-  if (picture === "map") await restoreQuery(services, saved);
+  const search = readSearch(picture, saved);
+  if (search !== undefined) await restoreSearch(services, search);
   const { spacetime, why } = saved;
   const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
     (id) => replicas.find((replica) => replica.replicaId === id)?.replicaId,

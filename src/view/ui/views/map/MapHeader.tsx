@@ -10,8 +10,8 @@ import { EMPTY_QUERY } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
-import { SearchField } from "../parts/search/SearchField.tsx";
 import { SpacesNote } from "./MapFooter.tsx";
+import { MapSearchField } from "./MapSearchField.tsx";
 import type { MapScene } from "./mapScene.ts";
 import { activeDroppedMarker, MAP_HINT_ID } from "./queryOverlay.ts";
 
@@ -21,13 +21,13 @@ function hasOwnData({ config }: ViewState): boolean {
 }
 
 /** The search field above the map. Its text is searched after a pause in typing, or immediately with Enter. */
-function MapSearchField() {
+function QueryField() {
   const dataset = useView(selectDataset);
   const field = dataset === "colours" ? "Colour to place on the map" : "Text to place on the map";
   const example = getExampleQueries(dataset)[1];
   // Without the prefix, the placeholder would look like the current query.
   const names = { form: "Search the map", field, placeholder: example && `Try: ${example}` };
-  return <SearchField className="map-field large" names={names} describedBy={MAP_HINT_ID} />;
+  return <MapSearchField className="map-field large" names={names} describedBy={MAP_HINT_ID} />;
 }
 
 interface MapHeaderProps {
@@ -38,14 +38,13 @@ interface MapHeaderProps {
 
 /** The upper part of a map: a title of two sentences, and the search field with a hint beside it. */
 export function MapHeader({ title: [first, second], hint }: MapHeaderProps) {
-  const isOwn = useView(hasOwnData);
   return (
     <div className="map-narration" data-over="">
       <h2 className="map-title bold">
         {first} <span className="block">{second}</span>
       </h2>
       <div className="row gap-3 wrap pad-y-3">
-        {isOwn ? null : <MapSearchField />}
+        <QueryField />
         {hint}
       </div>
     </div>

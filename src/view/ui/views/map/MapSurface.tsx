@@ -5,6 +5,8 @@ import { useStore } from "zustand";
 import { present } from "../../../../base/assert.ts";
 import { plural } from "../../../../base/formatText.ts";
 import { shownName } from "../../../names/shownNames.ts";
+import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
+import { PHONE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { InteractiveMap } from "./interactiveMap.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
@@ -71,6 +73,15 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
       onMap(undefined);
     };
   }, [scene, look, onMap]);
+  const mark = useView((state) => (selectMarkedResult(state) === undefined ? undefined : state.mapMark));
+  // A newly marked result may be outside a zoomed map, or behind a phone's panel.
+  useEffect(() => {
+    if (mark === undefined || map === undefined) return;
+    map.home();
+    if (!matchMedia(PHONE_VIEWPORT).matches) return;
+    scene.services.store.getState().closePanel();
+    requestAnimationFrame(() => surface.current?.scrollIntoView({ block: "nearest" }));
+  }, [scene, map, mark]);
   const words =
     isDown && large !== "all"
       ? `${shownName(large)} is down, so it has nothing in memory.`

@@ -1,6 +1,8 @@
 /** The names of the items that are nearest to the search, as text. On a phone the text is visible below the map. */
+
 import { useStore } from "zustand";
 import { formatList } from "../../../store/format.ts";
+import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
 import type { MapScene } from "./mapScene.ts";
@@ -16,16 +18,18 @@ interface NearestNamesProps {
 /** The names as a text such as "Nearest: Kids bike helmet." In a lesson only screen readers get it. */
 export function NearestNames({ scene, asked, isTold, isOwn }: NearestNamesProps) {
   // The nearest items depend on these values, so React has to render again when one of them changes.
-  useView((state) => state.question);
+  useView((state) => state.query);
   useView((state) => state.comparison);
   useStore(scene.store);
   const lit = asked(scene.model)?.lit ?? [];
   const notes = lit.filter(({ note }) => note !== "").map(({ name, note }) => `${name} ${note}.`);
   const names = lit.length === 0 ? "" : `Nearest: ${formatList(lit.map(({ name }) => name))}.`;
+  const marked = scene.model.positions.get(useView(selectMarkedResult) ?? "");
+  const mark = marked === undefined ? "" : `Marked: ${scene.model.nameAt(marked)}. `;
   return (
     <p className={isTold ? "only-read" : "map-nearest"}>
       {/* Only the names are in the live region, because the items' replication states change constantly. */}
-      <span role="status">{isOwn ? names : ""}</span> {isOwn ? "" : names} {notes.join(" ")}
+      <span role="status">{mark + (isOwn ? names : "")}</span> {isOwn ? "" : names} {notes.join(" ")}
     </p>
   );
 }

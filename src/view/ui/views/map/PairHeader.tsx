@@ -6,14 +6,14 @@ import type { SearchIndexConfig } from "../../../../model/protocol/config/config
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { openSearch, setQuery } from "../../../controllers/search.ts";
+import { setQuery } from "../../../controllers/search.ts";
 import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
-import { type AppServices, useServices, useView } from "../../shared/hooks/appContext.ts";
-import { SearchField } from "../parts/search/SearchField.tsx";
+import { type AppServices, useView } from "../../shared/hooks/appContext.ts";
+import { MapSearchField } from "./MapSearchField.tsx";
 import type { MapModel } from "./mapModel.ts";
 import { askForPairedSearch, listExampleQueries } from "./usePairedSearch.ts";
 
@@ -80,19 +80,12 @@ interface PairHeaderProps {
 const FIELD_NAMES = { form: "Search both replicas", field: "Query for both replicas", placeholder: "Type a query" };
 
 export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
-  const { store } = useServices();
   const isImported = useView((state) => isImportedDataset(selectDataset(state)));
   const label = useView(({ query }) => query.label);
   return (
     <div className="target-header row wrap">
-      {isImported ? (
-        <p className="row spreads wrap">
-          <b>{label}</b>
-          <Button onClick={() => void openSearch({ store })}>Choose an item</Button>
-        </p>
-      ) : (
-        <SearchField className="spreads" showsLabel names={FIELD_NAMES} />
-      )}
+      <MapSearchField className="spreads" showsLabel names={FIELD_NAMES} />
+      {isImported ? <b>{label}</b> : null}
       <Button onClick={onExample}>Look for a difference</Button>
       {onReplay === undefined ? null : <Button onClick={onReplay}>Replay</Button>}
       <IndexNote />

@@ -9,7 +9,6 @@ import {
   clampBetween,
   distance,
   distanceToBox,
-  overlapArea,
   type Point,
 } from "../../../layout/geometry.ts";
 import { keepLabelVisible, type PlacedMapLabel, placeCategoryLabels } from "../../../layout/search/mapLabels.ts";
@@ -121,17 +120,6 @@ export class AreaLabels {
       const box = keepLabelVisible(moved, zoomed(island), context);
       return box === undefined ? [] : { ...name, ...box };
     });
-  }
-
-  /** Draws the names that do not overlap the boxes in `covered`, or all if needed. With `isQuiet` they are fainter. */
-  paint(context: MapPaintContext, names: readonly PlacedMapLabel[], covered: readonly Box[], isQuiet: boolean): void {
-    const { paint, isNeeded } = this.#style;
-    context.canvas.globalAlpha = isQuiet && !isNeeded ? 0.66 : 1;
-    for (const { name, ...box } of names) {
-      if (!isNeeded && covered.some((other) => overlapArea(box, other) > 0)) continue;
-      paint(context, name, { x: box.x, y: box.y + box.height * BASELINE_RATIO });
-    }
-    context.canvas.globalAlpha = 1;
   }
 
   #placed(

@@ -5,8 +5,8 @@
 
 import { type D3ZoomEvent, select, type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity } from "d3";
 import { type Box, clampBetween, distance, type Point } from "../../../layout/geometry.ts";
-import { applyZoom, itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
-import { selectLessonProgress, selectSceneItem } from "../../../store/lessons/lessonProgress.ts";
+import { applyZoom, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { CanvasSurface } from "../../drawing/figures/canvasSurface.ts";
 import { dismissOnEscape } from "../../shared/browser/dismissTooltips.ts";
 import { AreaLabels } from "./areaLabels.ts";
@@ -16,14 +16,8 @@ import type { MapModel } from "./mapModel.ts";
 import type { MapRenderer } from "./mapRenderer.ts";
 import type { MapScene } from "./mapScene.ts";
 import { MarkerAnimation } from "./markerAnimation.ts";
-import { layOutHoveredItem, paintHoveredItem } from "./paintHoveredItem.ts";
-import {
-  layOutQuery,
-  type MapPaintContext,
-  paintCross,
-  paintQueryConnector,
-  paintQueryNeighbours,
-} from "./paintQuery.ts";
+import { paintOverlay } from "./paintOverlay.ts";
+import type { MapPaintContext } from "./paintQuery.ts";
 import { paintSpaces } from "./paintSpaces.ts";
 import { HIGHLIGHT_COUNT, MAP_HINT_ID, nearestShownItems } from "./queryOverlay.ts";
 import { searchFromMap } from "./searchFromMap.ts";
@@ -351,34 +345,17 @@ export class InteractiveMap {
     const standings = model.standingsOf(large);
     const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
     const names = this.#names.at(context, model, named, fit, isBare ? named.reach : reach);
-    const taken = [...this.#taken, ...titles, ...(look.names.isNeeded ? names : [])];
-    const laidOut = asked && crossAt && layOutQuery(context, model, fit, asked, crossAt, taken);
-    const pointed = this.#pointedAt(context, model, fit);
-    const covered = [...(laidOut?.lit ?? []), ...(pointed === undefined ? [] : [pointed])].map(({ box }) => box);
-    this.#names.paint(context, names, covered, laidOut !== undefined);
-    if (laidOut !== undefined) {
-      const hasWay = asked?.isOfWords === true && k === 1;
-      if (hasWay && this.#wordsEnd !== undefined)
-        paintQueryConnector(context, this.#wordsEnd, laidOut.crossAt, covered);
-      paintQueryNeighbours(context, laidOut, (item) => look.paintLit(context, model, item));
-      paintCross(context, laidOut.crossAt);
-    }
-    if (pointed !== undefined) paintHoveredItem(context, pointed, model.standingAt(large, pointed.position));
+    paintOverlay(context, scene, look, {
+      fit,
+      cross: crossAt,
+      lit: asked?.lit ?? [],
+      areas: names,
+      taken: [...this.#taken, ...titles],
+      wordsEnd: asked?.isOfWords === true && k === 1 ? this.#wordsEnd : undefined,
+    });
     // While the map moves, nobody reads the list. It is updated when the movement ends.
     if (listed === "inSight" && !this.#moves) this.#lister.request();
     return isUnfinished || this.#cross.isMoving;
-  }
-
-  #pointedAt(context: MapPaintContext, model: MapModel, fit: MapTransform) {
-    const state = this.#parts.scene.services.store.getState();
-    const id = state.pointedItem ?? selectSceneItem(state);
-    const position = id === undefined ? undefined : model.positions.get(id);
-    if (position === undefined) return undefined;
-    const note = this.#parts.look.noteOf(model, position);
-    return {
-      position,
-      ...layOutHoveredItem(context, itemPixel(model.places, position, fit), model.nameAt(position), note),
-    };
   }
 
   #list(): void {

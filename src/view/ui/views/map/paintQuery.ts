@@ -1,12 +1,10 @@
-/** Draws the current search on the large map: the cross, its nearest items, and their names. */
+/** Draws the current search on the large map: the cross and its nearest items. */
 import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
 import type { Box, Point } from "../../../layout/geometry.ts";
-import { calloutEnd, placeItemLabels } from "../../../layout/search/mapLabels.ts";
-import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { MARK_RADIUS_PX } from "../../../layout/search/arrangeMapLabels.ts";
 import type { Palette } from "../../drawing/figures/palette.ts";
 import { paintStateIcon } from "./itemStateIcons.ts";
-import type { MapModel } from "./mapModel.ts";
-import type { HighlightedItem, QueryOverlay } from "./queryOverlay.ts";
+import type { HighlightedItem } from "./queryOverlay.ts";
 
 /** A canvas with the values that are needed for drawing on it. */
 export interface MapPaintContext {
@@ -20,17 +18,16 @@ export interface MapPaintContext {
   readonly mark: number;
 }
 
-/** Type sizes in CSS pixels, before scaling: for the names of the nearest items, and for the notes below them. */
+/** Type size of an item's name in CSS pixels, before scaling. */
 export const NAME_SIZE = 18;
-export const NOTE_SIZE = 15;
-const POINT = 8;
 const SIGN = 10;
-const ARM = 12;
 
 interface TextStyle {
   readonly size: number;
   readonly weight?: number;
   readonly colour?: string;
+  /** True for a text on a background of its own, which needs no outline. */
+  readonly isBare?: boolean;
 }
 
 function applyTextStyle(
@@ -54,11 +51,11 @@ export function paintText(context: MapPaintContext, text: string, { x, y }: Poin
   canvas.lineWidth = 5 * unit;
   canvas.lineJoin = "round";
   canvas.strokeStyle = colours.surface;
-  canvas.strokeText(text, x, y);
+  if (type.isBare !== true) canvas.strokeText(text, x, y);
   canvas.fillText(text, x, y);
 }
 
-function line(canvas: CanvasRenderingContext2D, from: Point, to: Point): void {
+export function paintLine(canvas: CanvasRenderingContext2D, from: Point, to: Point): void {
   canvas.beginPath();
   canvas.moveTo(from.x, from.y);
   canvas.lineTo(to.x, to.y);
@@ -67,7 +64,7 @@ function line(canvas: CanvasRenderingContext2D, from: Point, to: Point): void {
 
 /** Paints the cross that marks the query. */
 export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }: Point): void {
-  const arm = ARM * mark;
+  const arm = MARK_RADIUS_PX.cross * mark;
   canvas.setLineDash([]);
   canvas.lineCap = "butt";
   for (const [colour, width, more] of [
@@ -76,8 +73,8 @@ export function paintCross({ canvas, colours, mark }: MapPaintContext, { x, y }:
   ] as const) {
     canvas.strokeStyle = colour;
     canvas.lineWidth = width * mark;
-    line(canvas, { x: x - arm - more, y }, { x: x + arm + more, y });
-    line(canvas, { x, y: y - arm - more }, { x, y: y + arm + more });
+    paintLine(canvas, { x: x - arm - more, y }, { x: x + arm + more, y });
+    paintLine(canvas, { x, y: y - arm - more }, { x, y: y + arm + more });
   }
 }
 
@@ -104,42 +101,6 @@ export function paintQueryConnector(context: MapPaintContext, from: Point, to: P
   canvas.restore();
 }
 
-/** The nearest items of the search, with a box for each name. */
-export interface QueryLayout {
-  readonly lit: readonly (HighlightedItem & { readonly at: Point; readonly box: Box })[];
-  /** The items of `lit`, and those without a name. */
-  readonly marked: readonly (HighlightedItem & { readonly at: Point })[];
-  /** The current position of the cross, which may be moving. */
-  readonly crossAt: Point;
-}
-
-/** Finds positions for the names of the nearest items. `taken` are boxes of texts over the map. */
-export function layOutQuery(
-  context: MapPaintContext,
-  { places }: MapModel,
-  fit: MapTransform,
-  { lit }: Pick<QueryOverlay, "lit">,
-  crossAt: Point,
-  taken: readonly Box[],
-): QueryLayout {
-  const labelled = lit.filter(({ isUnlabelled }) => isUnlabelled !== true);
-  const sized = labelled.map(({ position, name, note }) => ({
-    ...itemPixel(places, position, fit),
-    width: Math.max(
-      measureTextWidth(context, name, { size: NAME_SIZE }),
-      measureTextWidth(context, note, { size: NOTE_SIZE }),
-    ),
-    height: (note === "" ? 1.25 * NAME_SIZE : 1.25 * (NAME_SIZE + NOTE_SIZE)) * context.unit,
-  }));
-  const boxes = placeItemLabels(sized, crossAt, { ...context, taken }, context.mark);
-  const all = labelled.flatMap((item, row) => {
-    const [at, box] = [sized[row], boxes[row]];
-    return at === undefined || box === undefined ? [] : [{ ...item, at: { x: at.x, y: at.y }, box }];
-  });
-  const marked = lit.map((item) => ({ ...item, at: itemPixel(places, item.position, fit) }));
-  return { lit: all, marked, crossAt };
-}
-
 /** Paints an up-to-date item as a disc, and any other item as its state's icon. */
 export function paintNeighbour(
   { canvas, colours, mark }: MapPaintContext,
@@ -152,45 +113,29 @@ export function paintNeighbour(
   }
   canvas.fillStyle = colour;
   canvas.beginPath();
-  canvas.arc(0, 0, POINT * mark, 0, 2 * Math.PI);
+  canvas.arc(0, 0, MARK_RADIUS_PX.dot * mark, 0, 2 * Math.PI);
   canvas.fill();
 }
 
-/** Draws lines from the cross to its nearest items, and their names. `paintLit` draws one item at the point 0, 0. */
+/** Draws lines from the cross to its nearest items. `paintLit` draws one item at the point 0, 0. */
 export function paintQueryNeighbours(
   context: MapPaintContext,
-  { lit, marked, crossAt }: QueryLayout,
+  crossAt: Point,
+  items: readonly (HighlightedItem & Point)[],
   paintLit: (item: HighlightedItem) => void,
 ): void {
-  const { canvas, colours, unit, mark } = context;
+  const { canvas, colours, mark } = context;
   canvas.lineWidth = 2.5 * mark;
-  for (const { at, tone } of marked) {
+  for (const { x, y, tone } of items) {
     // A solid line would look like a match that the search found.
     canvas.setLineDash(tone === "ink" ? [] : [7 * mark, 6 * mark]);
     canvas.strokeStyle = colours[tone];
-    line(canvas, crossAt, at);
+    paintLine(canvas, crossAt, { x, y });
   }
   canvas.setLineDash([]);
-  for (const { at, box, tone } of lit) {
-    canvas.strokeStyle = tone === "amberText" ? colours.amberText : colours.ink3;
-    canvas.lineWidth = 1.3 * unit;
-    line(canvas, at, calloutEnd(at, box, 1.25 * NAME_SIZE * unit));
-  }
-  for (const item of marked) {
-    canvas.translate(item.at.x, item.at.y);
+  for (const item of items) {
+    canvas.translate(item.x, item.y);
     paintLit(item);
-    canvas.translate(-item.at.x, -item.at.y);
-  }
-  for (const { at, box, name, note, tone } of lit) {
-    const colour = colours[tone];
-    const isLeft = box.x + box.width / 2 < at.x;
-    canvas.textAlign = isLeft ? "right" : "left";
-    const x = isLeft ? box.x + box.width : box.x;
-    paintText(context, name, { x, y: box.y + 0.95 * NAME_SIZE * unit }, { size: NAME_SIZE, colour });
-    if (note !== "") {
-      const y = box.y + (1.25 * NAME_SIZE + 0.9 * NOTE_SIZE) * unit;
-      paintText(context, note, { x, y }, { size: NOTE_SIZE, weight: 500, colour });
-    }
-    canvas.textAlign = "left";
+    canvas.translate(-item.x, -item.y);
   }
 }

@@ -59,6 +59,14 @@ describe("a run that is still being computed", () => {
   });
 });
 
+it("folds away the terminal commands and the run hash", async () => {
+  const { user, dialog } = await openShare();
+  const folded = [dialog.getByText("Run hash"), ...dialog.getAllByText(/^np[mx]\b/)];
+  for (const text of folded) expect(text).not.toBeVisible();
+  await user.click(dialog.getByText("Terminal commands and run hash"));
+  for (const text of folded) expect(text).toBeVisible();
+});
+
 describe("the QR code", () => {
   it("asks for a URL that phones can reach, and stays full screen until Escape", async () => {
     const { user, dialog } = await openShare();

@@ -1,0 +1,63 @@
+/** Measures and paints the labels of the results, the marked item and the hovered item on the main map. */
+import type { ReplicaItemState } from "../../../../model/protocol/replication/replicaContents.ts";
+import type { Box, Point } from "../../../layout/geometry.ts";
+import { type ItemLabel, MARK_RADIUS_PX } from "../../../layout/search/arrangeMapLabels.ts";
+import { calloutEnd } from "../../../layout/search/mapLabels.ts";
+import { paintStateIcon } from "./itemStateIcons.ts";
+import { type MapPaintContext, measureTextWidth, NAME_SIZE, paintLine, paintText } from "./paintQuery.ts";
+import type { HighlightedItem } from "./queryOverlay.ts";
+
+// These sizes are in CSS pixels, before scaling.
+const NOTE_SIZE = 15;
+const PADDING = 4;
+const ICON_RADIUS = 11;
+
+export type MapItemLabel = ItemLabel & HighlightedItem;
+type PlacedItemLabel = MapItemLabel & { readonly box: Box };
+
+export function measureItemLabel(context: MapPaintContext, item: HighlightedItem, at: Point): MapItemLabel {
+  const { name, note } = item;
+  const width = Math.max(
+    measureTextWidth(context, name, { size: NAME_SIZE }),
+    measureTextWidth(context, note, { size: NOTE_SIZE }),
+  );
+  const height = 1.25 * (note === "" ? NAME_SIZE : NAME_SIZE + NOTE_SIZE) * context.unit;
+  return { ...item, ...at, width: width + 2 * PADDING * context.unit, height };
+}
+
+/** Draws the line from an item to its label. */
+export function paintCallout({ canvas, colours, unit }: MapPaintContext, label: PlacedItemLabel): void {
+  canvas.strokeStyle = label.tone === "amberText" ? colours.amberText : colours.ink3;
+  canvas.lineWidth = 1.3 * unit;
+  paintLine(canvas, label, calloutEnd(label, label.box, 1.25 * NAME_SIZE * unit));
+}
+
+/** Paints a ring around an item, and the icon of `state` if the item has no dot of its own. */
+export function paintRing(context: MapPaintContext, { x, y }: Point, state: ReplicaItemState | undefined): void {
+  const { canvas, colours, unit, mark } = context;
+  canvas.translate(x, y);
+  if (state !== undefined) paintStateIcon(canvas, state, ICON_RADIUS * mark, colours);
+  canvas.strokeStyle = colours.ink;
+  canvas.lineWidth = 2 * unit;
+  canvas.beginPath();
+  canvas.arc(0, 0, MARK_RADIUS_PX.ring * mark, 0, 2 * Math.PI);
+  canvas.stroke();
+  canvas.translate(-x, -y);
+}
+
+export function paintItemLabel(context: MapPaintContext, label: PlacedItemLabel, isInverted: boolean): void {
+  const { canvas, colours, unit } = context;
+  const { box, name, note, tone } = label;
+  const style = isInverted ? { colour: colours.surface, isBare: true } : { colour: colours[tone] };
+  if (isInverted) {
+    canvas.fillStyle = colours[tone];
+    canvas.fillRect(box.x, box.y, box.width, box.height);
+  }
+  const isLeft = box.x + box.width / 2 < label.x;
+  const x = isLeft ? box.x + box.width - PADDING * unit : box.x + PADDING * unit;
+  canvas.textAlign = isLeft ? "right" : "left";
+  paintText(context, name, { x, y: box.y + 0.95 * NAME_SIZE * unit }, { ...style, size: NAME_SIZE });
+  const y = box.y + (1.25 * NAME_SIZE + 0.9 * NOTE_SIZE) * unit;
+  if (note !== "") paintText(context, note, { x, y }, { ...style, size: NOTE_SIZE, weight: 500 });
+  canvas.textAlign = "left";
+}

@@ -1,0 +1,73 @@
+/** Paints what lies over the main map's points: the search, the marked and hovered items, and all labels. */
+
+import type { Box, Point } from "../../../layout/geometry.ts";
+import { arrangeMapLabels } from "../../../layout/search/arrangeMapLabels.ts";
+import type { PlacedMapLabel } from "../../../layout/search/mapLabels.ts";
+import { itemPixel, type MapTransform } from "../../../layout/search/mapLayout.ts";
+import { selectSceneItem } from "../../../store/lessons/lessonProgress.ts";
+import { selectMarkedResult } from "../../../store/search/searchPanel.ts";
+import { BASELINE_RATIO } from "./areaLabels.ts";
+import { type MapItemLabel, measureItemLabel, paintCallout, paintItemLabel, paintRing } from "./itemLabels.ts";
+import type { MapRenderer } from "./mapRenderer.ts";
+import type { MapScene } from "./mapScene.ts";
+import { type MapPaintContext, paintCross, paintQueryConnector, paintQueryNeighbours } from "./paintQuery.ts";
+import type { HighlightedItem } from "./queryOverlay.ts";
+
+/** The opacity of categories' names beside a search. */
+const QUIET_OPACITY = 0.66;
+
+/** Positions are in CSS pixels. */
+interface Overlay {
+  readonly fit: MapTransform;
+  readonly cross: Point | undefined;
+  readonly lit: readonly HighlightedItem[];
+  readonly areas: readonly PlacedMapLabel[];
+  /** Other texts that lie over the map. */
+  readonly taken: readonly Box[];
+  /** The start of the dotted line to the cross, if there is one. */
+  readonly wordsEnd: Point | undefined;
+}
+
+export function paintOverlay(
+  context: MapPaintContext,
+  { model, store, services }: MapScene,
+  look: MapRenderer,
+  { fit, cross, lit, areas, taken, wordsEnd }: Overlay,
+): void {
+  const state = services.store.getState();
+  const measure = (item: HighlightedItem): MapItemLabel =>
+    measureItemLabel(context, item, itemPixel(model.places, item.position, fit));
+  const neighbours = lit.map(measure);
+  const findNeighbour = (position: number): HighlightedItem | undefined =>
+    lit.find((item) => item.position === position);
+  const ringed = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
+    const position = id === undefined ? undefined : model.positions.get(id);
+    if (position === undefined) return undefined;
+    const { name = model.nameAt(position), note, tone = "ink" } = findNeighbour(position) ?? {};
+    return measure({ position, name, note: note || look.noteOf(model, position), tone });
+  });
+  const [marked, hovered] = ringed;
+  const results = neighbours.filter(({ isUnlabelled }) => isUnlabelled !== true);
+  const needsAreas = look.names.isNeeded;
+  const labels = arrangeMapLabels({ cross, results, marked, hovered, areas, needsAreas }, { ...context, taken });
+
+  context.canvas.globalAlpha = cross === undefined || needsAreas ? 1 : QUIET_OPACITY;
+  for (const { name, x, y, height } of labels.areas)
+    look.names.paint(context, name, { x, y: y + height * BASELINE_RATIO });
+  context.canvas.globalAlpha = 1;
+  for (const label of labels.items) paintCallout(context, label);
+  if (cross !== undefined) {
+    if (wordsEnd !== undefined)
+      paintQueryConnector(context, wordsEnd, cross, [...labels.areas, ...labels.items.map(({ box }) => box)]);
+    paintQueryNeighbours(context, cross, neighbours, (item) => look.paintLit(context, model, item));
+    paintCross(context, cross);
+  }
+  for (const item of ringed.filter((one) => one !== undefined)) {
+    const { position } = item;
+    paintRing(context, item, findNeighbour(position) ? undefined : model.standingAt(store.getState().large, position));
+  }
+  for (const label of labels.items) {
+    const isRinged = ringed.some((item) => item?.position === label.position);
+    paintItemLabel(context, label, isRinged);
+  }
+}

@@ -1,0 +1,117 @@
+// A link or an autosave restores the query and the search panel, and leaves the run as it was.
+import { expect, it, vi } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { clientId } from "../../../../../src/base/ids.ts";
+import type { RunContent } from "../../../../../src/data/link/runContent.ts";
+import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/link/runDocument.ts";
+import { MAX_SAVED_QUERY_LENGTH } from "../../../../../src/data/link/savedSelection.ts";
+import {
+  openResult,
+  openSearch,
+  setQuery,
+  setTextQuery,
+  showSearch,
+} from "../../../../../src/view/controllers/search.ts";
+import { createSimilarItemsQuery } from "../../../../../src/view/controllers/searchQueries.ts";
+import { toggleSharding } from "../../../../../src/view/controllers/shardSettings.ts";
+import { showOnMap } from "../../../../../src/view/controllers/viewNavigation.ts";
+import { selectMarkedResult } from "../../../../../src/view/store/search/searchPanel.ts";
+import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
+import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
+import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
+import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
+import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
+import { r2 } from "../../../../support/frameBuilders.ts";
+import { createHeadlessPage, openShard } from "../../../../support/headlessPage.ts";
+
+async function openPage(): Promise<AppServices> {
+  const page = await createHeadlessPage();
+  await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
+  return page;
+}
+
+async function reopen(page: AppServices, changes: Partial<RunContent> = {}): Promise<ViewState> {
+  const { content } = await pauseAndCaptureRun(page);
+  const read = parseRunDocument(serializeRunDocument({ ...content, ...changes }));
+  if (!read.ok) throw new Error(read.problem);
+  const other = await openPage();
+  expect((await openRunContent(other, read.content, true)).hash).toBe("same");
+  expect((await other.session.inputs()).inputs.commands).toHaveLength(content.inputs.commands.length);
+  return other.store.getState();
+}
+
+it("restores the example, a typed query and an emptied field, with the page, replica and client", async () => {
+  const page = await openPage();
+  const search = { page: "options", replicaId: r2, clientId: clientId(2) } as const;
+  await openSearch(page);
+  showSearch(page, search);
+  for (const text of [undefined, "rubber duck", ""]) {
+    if (text !== undefined) await setTextQuery(page, text);
+    expect(await reopen(page)).toMatchObject({ sheetOpen: true, search, query: page.store.getState().query });
+  }
+});
+
+it("restores a result's page and its mark on the map, which ends with the query", async () => {
+  const page = await openPage();
+  const item = present((await page.session.ask("items"))[3], "an item");
+  await setTextQuery(page, "tent");
+  showSearch(page, { replicaId: r2 });
+  openResult(page, item);
+  showOnMap(page, item.id);
+  const other = await reopen(page);
+  expect(other).toMatchObject({ picture: "map", mapReplica: r2, search: { page: "item", item: { id: item.id } } });
+  expect(selectMarkedResult(other)).toBe(item.id);
+  await setTextQuery(page, "boot");
+  expect(selectMarkedResult(page.store.getState())).toBeUndefined();
+});
+
+it.each([undefined, 1, 2])(
+  "restores a search for items similar to one in shard 2, with shard %s open",
+  async (shard) => {
+    const page = await openPage();
+    await toggleSharding(page);
+    await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
+    await page.session.pause();
+    await openShard(page, 2);
+    const query = createSimilarItemsQuery(present((await page.session.ask("items"))[0], "an item"));
+    if (shard === undefined) page.store.getState().showShard(undefined);
+    else await openShard(page, shard);
+    setQuery(page, query);
+    const search = { clientId: clientId(2), replicaId: shard ? r2 : undefined };
+    showSearch(page, search);
+    expect(await reopen(page)).toMatchObject({ shard, sheetOpen: true, query, search });
+  },
+);
+
+it("opens released links with the panel closed", async () => {
+  const page = await openPage();
+  expect(await reopen(page, { panel: "shop" })).toMatchObject({ sheetOpen: false, search: { page: "item" } });
+  expect(await reopen(page, { picture: "map", selected: { query: "tent" } })).toMatchObject({
+    sheetOpen: false,
+    query: { text: "tent" },
+  });
+  expect((await reopen(page, { picture: "map", selected: { item: "p-001" } })).query.itemId).toBe("p-001");
+});
+
+it("shortens a long query when saving, and ignores one when reading", async () => {
+  const page = await openPage();
+  const text = "a".repeat(MAX_SAVED_QUERY_LENGTH + 1);
+  await setTextQuery(page, text);
+  expect(await reopen(page)).toMatchObject({ sheetOpen: false, query: { text: text.slice(1) } });
+  expect((await reopen(page, { selected: { search: { text } } })).query).toEqual(EMPTY_QUERY);
+});
+
+it("neither saves nor restores the panel during a lesson", async () => {
+  const page = await openPage();
+  const lesson = loadBuiltInLesson("who-leads");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  await playLesson(page, lesson);
+  await setTextQuery(page, "tent");
+  showSearch(page);
+  const saved = attachLessonProgress((await pauseAndCaptureRun(page)).content, page.store.getState());
+  expect(saved.selected?.search).toBeUndefined();
+  const other = await reopen(page, { ...saved, selected: { search: { text: "tent", page: "results" } } });
+  expect(other).toMatchObject({ sheetOpen: false, query: EMPTY_QUERY });
+});
