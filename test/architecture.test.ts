@@ -112,13 +112,18 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "shell/panels/inspector": ["views/cluster/stage", "views/parts/stepping"],
   "shell/panels/settings": [],
   "shell/panels/write": ["drawing/productImages", "files/importVectors", "views/parts/stepping"],
+  "shell/panels/search/result": [
+    "drawing/productImages",
+    "views/parts/search",
+    "files/importVectors",
+    "shell/panels/write",
+  ],
   "shell/panels/search": [
     "drawing/figures",
     "drawing/productImages",
     "views/parts/search",
     "views/cluster/shards",
-    "files/importVectors",
-    "shell/panels/write",
+    "shell/panels/search/result",
   ],
   "shell/panels": [
     "shell/partition",

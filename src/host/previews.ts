@@ -20,7 +20,6 @@ import type { ShownMoment } from "./itemFollower.ts";
 import { searchPair } from "./pairedSearch.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
-import { findResultVectors } from "./resultVectors.ts";
 import { planReplay, RunNavigator } from "./runNavigator.ts";
 import { compareSearch } from "./searchComparison.ts";
 
@@ -91,7 +90,7 @@ function createSearchQueries(run: HostedRun): Pick<RunQueryHandlers, "search" | 
   return {
     search: (query, k) => compareSearch(run.state, run, query, k),
     pairedSearch: (replicas, queries, k) => searchPair(run, replicas, queries, k),
-    resultVectors: async (question) => findResultVectors(run, question),
+    resultVectors: async (question) => (await import("./resultVectors.ts")).findResultVectors(run, question),
   };
 }
 

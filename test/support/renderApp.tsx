@@ -14,7 +14,7 @@ import "../../src/view/ui/shell/panels/events/EventsPanel.tsx";
 import "../../src/view/ui/shell/panels/settings/SettingsPanel.tsx";
 import "../../src/view/ui/shell/panels/search/RanksAndOptions.tsx";
 import "../../src/view/ui/shell/panels/PanelMenu.tsx";
-import "../../src/view/ui/shell/panels/search/result/ResultPage.tsx";
+import "../../src/view/ui/shell/panels/search/ResultPage.tsx";
 import "../../src/view/ui/shell/panels/write/WritePanel.tsx";
 import "../../src/view/ui/views/cluster/stage/StageMenu.tsx";
 import "../../src/view/ui/views/cluster/stage/LegendPopup.tsx";

@@ -4,7 +4,7 @@ import "../../src/view/ui/shell/panels/events/EventsPanel.tsx";
 import "../../src/view/ui/shell/panels/settings/SettingsPanel.tsx";
 import "../../src/view/ui/shell/panels/search/RanksAndOptions.tsx";
 import "../../src/view/ui/shell/panels/PanelMenu.tsx";
-import "../../src/view/ui/shell/panels/search/result/ResultPage.tsx";
+import "../../src/view/ui/shell/panels/search/ResultPage.tsx";
 import "../../src/view/ui/shell/panels/write/WritePanel.tsx";
 import { SidePanel } from "../../src/view/ui/shell/panels/SidePanel.tsx";
 import { useSearchPolling } from "../../src/view/ui/shell/panels/search/useSearchPolling.ts";

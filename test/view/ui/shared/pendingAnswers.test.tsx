@@ -7,7 +7,7 @@ import { present } from "../../../../src/base/assert.ts";
 import { setQuery, setTextQuery } from "../../../../src/view/controllers/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
-import ResultPage from "../../../../src/view/ui/shell/panels/search/result/ResultPage.tsx";
+import ResultPage from "../../../../src/view/ui/shell/panels/search/ResultPage.tsx";
 import { useSearchPolling } from "../../../../src/view/ui/shell/panels/search/useSearchPolling.ts";
 import { useIndexReport } from "../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { useConflicts } from "../../../../src/view/ui/views/conflicts/useConflicts.ts";

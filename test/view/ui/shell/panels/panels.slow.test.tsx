@@ -73,7 +73,8 @@ describe("the search panel", () => {
   it("searches for items similar to a row of the rank table", async () => {
     const { user, session } = await renderApp({ comparison: aComparison() });
     await user.keyboard("u");
-    await user.click(await screen.findByRole("button", { name: /Larch trail shoe.*find similar/ }));
+    await user.click(await screen.findByRole("button", { name: /Larch trail shoe.*similarity/ }));
+    await user.click(await screen.findByRole("button", { name: "Find similar" }));
     expect(await screen.findByDisplayValue("similar to Larch trail shoe")).toBeVisible();
     await waitFor(() => expect(session.searches.at(-1)).toEqual(larch.embedding.values));
   });

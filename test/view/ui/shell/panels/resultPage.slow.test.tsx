@@ -134,7 +134,7 @@ it("keeps the version that a sent search returned", async () => {
   const returned = await recompute(page, r3);
   await sendSearch(page);
   await page.session.seek(seconds(5));
-  await tryCommand(page, present(commands[0], "a write").command);
+  for (const { command } of commands) if (command.kind === "write") await tryCommand(page, command);
   await page.session.seek(seconds(6));
   await screen.findByText(/^Sent at/);
   await openRank(1);
@@ -155,12 +155,10 @@ it("tells a vector of the other embedding model from a stale one", async () => {
 
 it("names the average of concurrent writes", async () => {
   const actions = [
-    CUT_OFF_R3,
-    { at: "2100ms", do: "write", client: "c3", ...JACKET, text: "Shirt" },
-    { at: "2200ms", do: "write", ...JACKET, text: "warm jacket for rain" },
-    { at: "2300ms", do: "heal" },
+    { at: "2s", do: "write", client: "c3", ...JACKET, text: "Warm coat" },
+    { at: "2s", do: "write", ...JACKET, text: "warm jacket for rain" },
   ];
-  const cluster = { mode: "leaderless", writeQuorum: 1, readQuorum: 1, conflictRule: "mean" };
+  const cluster = { mode: "leaderless", writeQuorum: 1, readQuorum: 1, leaderless: { conflictRule: "mean" } };
   const page = await search(compileInputs({ ...QUIET, cluster, actions }));
   await press(JACKET.name);
   await expectRow("result", `averaged ${await recompute(page, r3)}`);

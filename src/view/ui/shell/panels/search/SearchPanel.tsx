@@ -24,7 +24,7 @@ import "./searchPanel.css";
 
 const RanksAndOptions = lazyComponent("The table of ranks", () => import("./RanksAndOptions.tsx"));
 const ShardSearch = lazyComponent("The search across shards", () => import("./ShardSearch.tsx"));
-const ResultPage = lazyComponent("The product page", () => import("./result/ResultPage.tsx"));
+const ResultPage = lazyComponent("The product page", () => import("./ResultPage.tsx"));
 
 function Suggestions(): ReactNode {
   const services = useServices();

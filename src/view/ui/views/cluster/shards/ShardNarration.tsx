@@ -29,7 +29,9 @@ function selectSearchStory(state: ViewState): Story | undefined {
 export function ShardNarration() {
   const story = useEqualView((state) => selectSearchStory(state) ?? selectShardedStory(state));
   const endsSteps = useView((state) => state.endsSteps && isShardOverview(state));
+  const isOfResult = useView((state) => state.resultStory !== undefined);
   if (story === undefined) return null;
+  if (isOfResult) return <StoryLayout story={story} below={null} isOfSearch />;
   return <StoryLayout story={story} below={null} instead={endsSteps ? <WhatNextLink /> : undefined} />;
 }
 

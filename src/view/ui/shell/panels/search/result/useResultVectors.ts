@@ -1,6 +1,6 @@
 /** Finds the open result in its list, and keeps its vectors up to date. */
 import { useCallback } from "react";
-import { compareVersions, type Item } from "../../../../../../model/protocol/item.ts";
+import { compareVersions, type Item, type Version } from "../../../../../../model/protocol/item.ts";
 import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
 import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
 import type { PreviewContext } from "../../../../../narration/search/previewStories.ts";
@@ -20,22 +20,23 @@ export interface ListedVectors {
   readonly vectors: ResultVectors;
 }
 
-/** A preview follows the run, so it may have another version by now. It can also have several, as siblings. */
-function findInPreview(source: Listing["source"], item: Item, results: readonly Item[]): Listing {
+type Result = Pick<Item, "id"> & { readonly version: Version | undefined };
+
+/** A list can have several versions of an item, as siblings, and a preview may have another version by now. */
+function findResult<Found extends Result>(item: Item, results: readonly Found[]): Found | undefined {
   const versions = results.filter(({ id }) => id === item.id);
-  const listed = versions.find(({ version }) => compareVersions(version, item.version) === 0) ?? versions[0];
+  return versions.find(({ version }) => version && compareVersions(version, item.version) === 0) ?? versions[0];
+}
+
+function findInPreview(source: Listing["source"], item: Item, results: readonly Item[]): Listing {
+  const listed = findResult(item, results);
   return { source, item: listed ?? item, rank: listed && results.indexOf(listed) + 1, resultCount: results.length };
 }
 
-function findInSent(item: Item, results: readonly { readonly id: string; readonly score: number }[]): Listing {
-  const hit = results.find(({ id }) => id === item.id);
-  return {
-    source: "sent",
-    item,
-    rank: hit && results.indexOf(hit) + 1,
-    score: hit?.score,
-    resultCount: results.length,
-  };
+function findInSent(item: Item, results: readonly (Result & { readonly score: number })[]): Listing {
+  const hit = findResult(item, results);
+  const rank = hit && results.indexOf(hit) + 1;
+  return { source: "sent", item, rank, score: hit?.score, resultCount: results.length };
 }
 
 function selectShardListing(state: ViewState, item: Item): Listing | undefined {
@@ -52,8 +53,10 @@ function selectShardListing(state: ViewState, item: Item): Listing | undefined {
 function selectListing(state: ViewState, item: Item, preview: PreviewContext | undefined): Listing | undefined {
   if (isShardOverview(state)) return selectShardListing(state, item);
   const sent = selectSentSearch(state);
-  if (sent !== undefined)
-    return sent.outcome === "pending" ? findInPreview("unanswered", item, []) : findInSent(item, sent.neighbours);
+  if (sent !== undefined) {
+    const hits = sent.neighbours.map((hit) => ({ ...hit, version: hit.item?.version }));
+    return sent.outcome === "pending" ? findInPreview("unanswered", item, []) : findInSent(item, hits);
+  }
   if (preview === undefined) return undefined;
   const { answer, mergedCount, replicaId } = preview;
   if (answer === undefined) return findInPreview("unanswered", item, []);

@@ -1,18 +1,18 @@
 /** Says whose vector a result's page shows, and offers the other replicas' vectors. */
 import { type ReactNode, useId } from "react";
-import { formatClock } from "../../../../../../base/formatTime.ts";
-import type { ReplicaId } from "../../../../../../base/ids.ts";
-import type { ResultVectors } from "../../../../../../model/protocol/search/resultVectors.ts";
-import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
-import { openResult, updateSearch } from "../../../../../controllers/search.ts";
-import type { AnswerVerdict } from "../../../../../narration/search/searchSourceText.ts";
-import { formatSimilarity } from "../../../../../narration/search/similarityText.ts";
-import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
-import { LinkButton } from "../../../../shared/controls/LinkButton.tsx";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
-import { MAX_TABS, ReplicaTabs } from "../ReplicaTabs.tsx";
-import { SourceLine } from "../ResultRow.tsx";
-import type { ListedVectors } from "./useResultVectors.ts";
+import { formatClock } from "../../../../../base/formatTime.ts";
+import type { ReplicaId } from "../../../../../base/ids.ts";
+import type { ResultVectors } from "../../../../../model/protocol/search/resultVectors.ts";
+import { shardName } from "../../../../../model/protocol/shards/shards.ts";
+import { openResult, updateSearch } from "../../../../controllers/search.ts";
+import type { AnswerVerdict } from "../../../../narration/search/searchSourceText.ts";
+import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
+import { SourceLine } from "./ResultRow.tsx";
+import type { ListedVectors } from "./result/useResultVectors.ts";
 
 function judgeCopy({ copies, latest }: ResultVectors, replicaId: ReplicaId): AnswerVerdict {
   const held = copies.find((copy) => copy.replicaId === replicaId)?.held;

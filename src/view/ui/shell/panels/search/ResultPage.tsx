@@ -1,21 +1,21 @@
 /** A result's page: its vector below the query's, and then the item itself and its recommendations. */
 import { type ReactNode, useEffect } from "react";
-import { explainResult } from "../../../../../narration/search/resultExplanation.ts";
-import { hasOpenQuestion, selectLessonProgress } from "../../../../../store/lessons/lessonProgress.ts";
-import type { ResultStory } from "../../../../../store/search/searchState.ts";
-import { isShardOverview } from "../../../../../store/shards/shardSelection.ts";
-import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
-import { ProductActions } from "./ProductActions.tsx";
-import { ProductChooser } from "./ProductChooser.tsx";
-import { ProductDetails } from "./ProductDetails.tsx";
-import { ProductSummary } from "./ProductSummary.tsx";
-import { ResultLinks } from "./ResultLinks.tsx";
-import { SearchStats } from "./SearchStats.tsx";
-import { useProducts } from "./useProducts.ts";
-import { useResultVectors } from "./useResultVectors.ts";
-import { VectorFigure } from "./VectorFigure.tsx";
+import { explainResult } from "../../../../narration/search/resultExplanation.ts";
+import { hasOpenQuestion, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import type { ResultStory } from "../../../../store/search/searchState.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { ProductActions } from "./result/ProductActions.tsx";
+import { ProductChooser } from "./result/ProductChooser.tsx";
+import { ProductDetails } from "./result/ProductDetails.tsx";
+import { ProductSummary } from "./result/ProductSummary.tsx";
+import { ResultLinks } from "./result/ResultLinks.tsx";
+import { SearchStats } from "./result/SearchStats.tsx";
+import { useProducts } from "./result/useProducts.ts";
+import { useResultVectors } from "./result/useResultVectors.ts";
+import { VectorFigure } from "./result/VectorFigure.tsx";
 import { VectorSource } from "./VectorSource.tsx";
-import "./resultPage.css";
+import "./result/resultPage.css";
 
 /** Offers the story to the headline. The page tells it too, because the headline may have other news or no room. */
 function Explanation({ sentence, reason, isWrong }: ResultStory): ReactNode {
