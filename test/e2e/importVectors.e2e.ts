@@ -206,6 +206,7 @@ test("a shared link asks for its vector file, rejects a different file, and matc
   await choose(dialog, jsonLines);
   await expect(other.getByText(/It matches the original exactly/)).toBeVisible();
   await expect.poll(async () => (await readSettledState(other)).hash).toBe(hash);
+  await expect(other.getByText(/^similar to .* 31$/)).toBeVisible();
 
   await chooseFromMainMenu(page, /^Share/);
   const downloading = page.waitForEvent("download");

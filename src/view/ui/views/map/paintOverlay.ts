@@ -43,8 +43,14 @@ export function paintOverlay(
   const ringed = [selectSceneItem(state) ?? selectMarkedResult(state), state.pointedItem].map((id) => {
     const position = id === undefined ? undefined : model.positions.get(id);
     if (position === undefined) return undefined;
-    const { name = model.nameAt(position), note, tone = "ink" } = findNeighbour(position) ?? {};
-    return measure({ position, name, note: note || look.noteOf(model, position), tone });
+    return measure(
+      findNeighbour(position) ?? {
+        position,
+        name: model.nameAt(position),
+        note: look.noteOf(model, position),
+        tone: "ink",
+      },
+    );
   });
   const [marked, hovered] = ringed;
   const results = neighbours.filter(({ isUnlabelled }) => isUnlabelled !== true);

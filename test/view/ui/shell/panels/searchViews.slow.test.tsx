@@ -184,7 +184,7 @@ describe("searching as a client", () => {
           appliedTo: version,
           latency: millis(31),
           recall: 0.8,
-          neighbours: [{ id: "p-4", name: "Tin cup", fault: "ghost" }],
+          neighbours: [{ id: "p-4", name: "Tin cup", score: 0.5, fault: "ghost" }],
           missing: [],
         },
       ],
@@ -325,7 +325,7 @@ describe("the map", () => {
     await user.click(list.getByRole("button", { name: /Oak boot/ }));
     expect(store.getState()).toMatchObject({
       panel: "search",
-      question: { itemId: "p-3", label: "similar to Oak boot" },
+      query: { itemId: "p-3", label: "similar to Oak boot" },
     });
   });
 
@@ -353,6 +353,8 @@ describe("the map", () => {
     const whose = within(screen.getByRole("group", { name: "Compact cluster" }));
     await user.keyboard("2");
     expect(whose.getByRole("button", { name: /^r2’s map/ })).toHaveAttribute("aria-pressed", "true");
+    expect(screen.queryByRole("textbox", { name: "Text to place on the map" })).toBeNull();
+    await user.click(screen.getByRole("button", { name: "Close the panel" }));
     const field = screen.getByRole("textbox", { name: "Text to place on the map" });
     await user.type(field, "shoe 1{Enter}");
     expect(whose.getByRole("button", { name: /^r2’s map/ })).toHaveAttribute("aria-pressed", "true");

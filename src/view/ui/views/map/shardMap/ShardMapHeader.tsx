@@ -45,11 +45,11 @@ export function ShardMapHeader({ scene, search, isNear, isTold, toldWords }: Sha
   const own = useView(isQueryMapped) ? query : undefined;
   const dropped = useStore(scene.store, (state) => state.dropped);
   const isPlace = activeDroppedMarker({ query, dropped }) !== undefined;
-  const shop = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;
+  const searcher = search === undefined ? "" : `${capitalize(formatClientName(search.answer.client))} searched. `;
   const words = own && (isPlace ? "A point you picked on the map." : `“${own.label}”`);
   const title = search === undefined ? defaultTitle(isNear) : formatShardMapTitle(search);
   if (isTold && search !== undefined) return <LessonSearchSummary search={search} words={toldWords} />;
   if (isTold) return <h2 className="only-read">{title.join(" ")}</h2>;
-  const hint = query.problem ?? words ?? `${shop}Your query is placed on the map too.`;
+  const hint = query.problem ?? words ?? `${searcher}Your query is placed on the map too.`;
   return <MapHeader title={title} hint={<MapHint scene={scene} words={hint} hasCross={own !== undefined} />} />;
 }
