@@ -1,3 +1,4 @@
+import { useCallback, useEffect } from "react";
 import { useServices, useView } from "../hooks/appContext.ts";
 
 /** Returns props that highlight item `id` throughout the page while their element is hovered or focused. */
@@ -5,7 +6,12 @@ export function useItemHighlight(id: string) {
   const { store } = useServices();
   const isPointed = useView((state) => state.pointedItem === id);
   const point = () => store.setState({ pointedItem: id });
-  const leave = () => store.setState(({ pointedItem }) => (pointedItem === id ? { pointedItem: undefined } : {}));
+  const leave = useCallback(
+    () => store.setState(({ pointedItem }) => (pointedItem === id ? { pointedItem: undefined } : {})),
+    [store, id],
+  );
+  // A row that is removed under the pointer gets no event.
+  useEffect(() => leave, [leave]);
   return {
     "data-pointed": isPointed ? "" : undefined,
     onPointerEnter: point,

@@ -18,7 +18,7 @@ import { DownloadButtons } from "./DownloadButtons.tsx";
 import { pauseAndCaptureRun } from "./runContent.ts";
 import { ShareQrCode } from "./ShareQrCode.tsx";
 import { ShellCommand } from "./ShellCommand.tsx";
-import { chooseShareTarget } from "./shareTarget.ts";
+import { chooseQrTarget, chooseShareTarget } from "./shareTarget.ts";
 
 const HTML_ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
 
@@ -150,7 +150,7 @@ export default function ShareDialog() {
   const { content, fragment } = shared;
   const framed = chooseShareTarget(fragment, lesson);
   const isFile = new URL(page).protocol === "file:";
-  const forPhones = chooseShareTarget(fragment, lesson, MAX_QR_URL_LENGTH - page.length);
+  const forPhones = chooseQrTarget(content, lesson, MAX_QR_URL_LENGTH - page.length);
   return (
     <DialogFrame
       title="Share this moment"

@@ -1,6 +1,7 @@
 /** Chooses what a shared URL opens, and validates the address at which other devices reach the app. */
 
 import { linkFragment } from "../../../../data/link/link.ts";
+import type { RunContent } from "../../../../data/link/runContent.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import type { GuidedLesson } from "../../../store/lessons/lessonProgress.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
@@ -81,4 +82,19 @@ export function chooseShareTarget(
   if (chapter === undefined && fragment.length <= maxLength) return moment;
   const rest = buildBuiltInQuery(lesson) ?? (chapter && lessonFragment(lesson, chapter));
   return rest === undefined ? moment : { rest, opens: `“${title}” from the beginning`, isLesson: true };
+}
+
+/** Like {@link chooseShareTarget}, but leaves out the search if only that makes the link too long for a QR code. */
+export function chooseQrTarget(
+  content: RunContent,
+  lesson: LoadedScenario | undefined,
+  maxLength: number,
+): ShareTarget {
+  const whole = `#${linkFragment(content)}`;
+  const { search, ...others } = content.selected ?? {};
+  if (whole.length <= maxLength || search === undefined) return chooseShareTarget(whole, lesson, maxLength);
+  const selected = Object.values(others).some((value) => value !== undefined) ? others : undefined;
+  const short = `#${linkFragment({ ...content, selected })}`;
+  const target = chooseShareTarget(short.length <= maxLength ? short : whole, lesson, maxLength);
+  return target.rest === short ? { ...target, opens: `${target.opens}, but has no room for your search` } : target;
 }

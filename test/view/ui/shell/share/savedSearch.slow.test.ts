@@ -1,4 +1,5 @@
 // A link or an autosave restores the query and the search panel, and leaves the run as it was.
+
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId } from "../../../../../src/base/ids.ts";
@@ -20,6 +21,7 @@ import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import type { ViewState } from "../../../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../../../src/view/ui/shared/hooks/appContext.ts";
 import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
+import { chooseQrTarget } from "../../../../../src/view/ui/shell/share/shareTarget.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { playLesson } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
 import { attachLessonProgress } from "../../../../../src/view/ui/teaching/lessons/savedProgress.ts";
@@ -114,4 +116,16 @@ it("neither saves nor restores the panel during a lesson", async () => {
   expect(saved.selected?.search).toBeUndefined();
   const other = await reopen(page, { ...saved, selected: { search: { text: "tent", page: "results" } } });
   expect(other).toMatchObject({ sheetOpen: false, query: EMPTY_QUERY });
+});
+
+it("leaves the search out of a QR code only if it does not fit", async () => {
+  const page = await openPage();
+  const plain = chooseQrTarget((await pauseAndCaptureRun(page)).content, undefined, 2_000);
+  await setTextQuery(page, "tent");
+  const { content } = await pauseAndCaptureRun(page);
+  expect(chooseQrTarget(content, undefined, 2_000).rest).not.toBe(plain.rest);
+  expect(chooseQrTarget(content, undefined, plain.rest.length)).toMatchObject({
+    rest: plain.rest,
+    opens: expect.stringContaining("no room for your search"),
+  });
 });
