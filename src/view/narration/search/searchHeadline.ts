@@ -15,7 +15,9 @@ function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: St
 /** A wrong vector keeps the headline. There is no next step, because the vectors need the panel's full height. */
 export function narrateResult(context: StoryContext, { sentence, reason, isWrong }: ResultStory): Story {
   const cluster = selectStory(context.facts);
-  if (isWrong || !isUrgent(cluster, context)) return { sentence, reason };
+  // An isolated follower stays a candidate, which is no news while there is a leader.
+  const health = { ...context.health, candidates: context.health.leaders.length > 0 ? [] : context.health.candidates };
+  if (isWrong || !isUrgent(cluster, { ...context, health })) return { sentence, reason };
   return { sentence: cluster.sentence, reason, ...(cluster.warnsOfLoss && { warnsOfLoss: true }) };
 }
 

@@ -28,6 +28,11 @@ export function areResultMarksHidden({ search }: ViewState): boolean {
   return search.lesson?.hidesMarks === true;
 }
 
+/** The other pages would show the marks that a lesson hides. */
+export function selectSearchPage(state: ViewState): ViewState["search"]["page"] {
+  return areResultMarksHidden(state) ? "results" : state.search.page;
+}
+
 /** True if results could give away the answer to a lesson's question. A search that the lesson opened cannot. */
 export function areResultsWithheld(state: ViewState): boolean {
   return (

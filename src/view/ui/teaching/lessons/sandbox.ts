@@ -35,8 +35,7 @@ import {
 } from "../../../store/lessons/lessonProgress.ts";
 import { pickMachineToKill, withAttachedClients } from "../../../store/shards/shardedSelectors.ts";
 import { isShardOverview } from "../../../store/shards/shardSelection.ts";
-import type { LoadedScenario, PanelName } from "../../../store/uiState.ts";
-import { PANEL_NAMES } from "../../../store/uiState.ts";
+import { type LoadedScenario, PANEL_NAMES, type PanelName } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { playLesson, playSideRun, prepareReplay } from "./lessonPlayback.ts";

@@ -14,7 +14,7 @@ import { useSearchPolling } from "../../../../../src/view/ui/shell/panels/search
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { compileStaleJackets } from "../../../../support/staleJackets.ts";
 
-const EMBER = "Ember synthetic jacket";
+const REWRITTEN = "Cloudburst rain jacket";
 
 function Panel() {
   useSearchPolling();
@@ -73,15 +73,15 @@ it.each([
 ])("shows each replica's own similarities in previews, ranks and sent searches: $mode", async (cluster) => {
   const { page, readCopy, expectResultsOf } = await openPanel(cluster);
   await expectResultsOf(3, 6);
-  const [current, stale] = [await readCopy(EMBER, 1), await readCopy(EMBER, 3)];
+  const [current, stale] = [await readCopy(REWRITTEN, 1), await readCopy(REWRITTEN, 3)];
   expect(stale.similarity).not.toBe(current.similarity);
-  expect(screen.getByRole("button", { name: /^Ember/ })).toHaveTextContent(`now ${current.similarity}`);
+  expect(screen.getByRole("button", { name: /^Cloudburst/ })).toHaveTextContent(`now ${current.similarity}`);
   await userEvent.click(screen.getByRole("tab", { name: /^r1/ }));
   await screen.findByText(/r1’s own data/);
   await expectResultsOf(1, 5);
 
   await userEvent.click(screen.getByRole("button", { name: "Ranks and options" }));
-  const row = within(await screen.findByRole("row", { name: /Ember/ }));
+  const row = within(await screen.findByRole("row", { name: /Cloudburst/ }));
   expect(row.getByRole("rowheader")).toHaveTextContent(`similarity ${current.similarity}`);
   expect(row.getAllByRole("cell").at(-1)).toHaveTextContent(`similarity ${stale.similarity}`);
 

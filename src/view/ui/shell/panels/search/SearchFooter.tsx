@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { updateSearch } from "../../../../controllers/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
-import { areResultMarksHidden, selectSearchingClient } from "../../../../store/search/searchPanel.ts";
+import { selectSearchingClient, selectSearchPage } from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
@@ -18,17 +18,17 @@ interface SearchFooterProps {
 export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   const { store } = useServices();
   const query = useView((state) => state.query);
-  const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
+  const showsOptions = useView(selectSearchPage) === "options";
   const isOfShards = useView(isShardOverview);
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
   const presents = useView((state) => state.presents);
-  if ((isTaught && presents && !showsRanks) || (query.vector === undefined && !isOfShards)) return null;
-  const canSend = (!isTaught || showsRanks || isOfShards) && query.vector !== undefined;
+  if ((isTaught && presents && !showsOptions) || (query.vector === undefined && !isOfShards)) return null;
+  const canSend = (!isTaught || showsOptions || isOfShards) && query.vector !== undefined;
   return (
     <div className="search-footer row wrap apart line-above">
-      <LinkButton isTarget onPress={() => updateSearch({ store }, { page: showsRanks ? "results" : "options" })}>
-        {showsRanks ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
+      <LinkButton isTarget onPress={() => updateSearch({ store }, { page: showsOptions ? "results" : "options" })}>
+        {showsOptions ? "Back to the results" : isOfShards ? "Options" : "Ranks and options"}
       </LinkButton>
       <SendToPhonesButton />
       {client === undefined || !canSend ? null : <Button onClick={onSend}>Send from {shownName(client)}</Button>}

@@ -1,11 +1,16 @@
-/** The search panel: the query, and below it a preview, a sent request, the ranks or a product's page. */
+/** The search panel: the query, and below it a preview, a sent request, the ranks or a result's page. */
 
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search.ts";
 import { getExampleQueries, selectDataset } from "../../../../controllers/searchQueries.ts";
-import { areResultMarksHidden, areResultsWithheld, selectSentSearch } from "../../../../store/search/searchPanel.ts";
+import {
+  areResultMarksHidden,
+  areResultsWithheld,
+  selectSearchPage,
+  selectSentSearch,
+} from "../../../../store/search/searchPanel.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
 import { EMPTY_QUERY } from "../../../../store/uiState.ts";
 import { takeBufferedTyping } from "../../../shared/actions/typeAheadBuffer.ts";
@@ -24,7 +29,7 @@ import "./searchPanel.css";
 
 const RanksAndOptions = lazyComponent("The table of ranks", () => import("./RanksAndOptions.tsx"));
 const ShardSearch = lazyComponent("The search across shards", () => import("./ShardSearch.tsx"));
-const ResultPage = lazyComponent("The product page", () => import("./ResultPage.tsx"));
+const ResultPage = lazyComponent("The result’s page", () => import("./ResultPage.tsx"));
 
 function Suggestions(): ReactNode {
   const services = useServices();
@@ -48,17 +53,17 @@ function Results(): ReactNode {
   const isOfShards = useView(isShardOverview);
   const { vector, problem } = useView((state) => state.query);
   const isAnswered = useView((state) => state.comparison !== undefined);
-  const showsRanks = useView((state) => state.search.page === "options" && !areResultMarksHidden(state));
+  const showsOptions = useView(selectSearchPage) === "options";
   const sent = useView(selectSentSearch);
   const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
-  if (isOfShards && (vector !== undefined || showsRanks)) return <ShardSearch />;
+  if (isOfShards && (vector !== undefined || showsOptions)) return <ShardSearch />;
   if (problem !== undefined && !isAnswered) return null;
   if (vector === undefined) return <Suggestions />;
-  if (!showsRanks && sent !== undefined) return <SentSearch search={sent} />;
+  if (!showsOptions && sent !== undefined) return <SentSearch search={sent} />;
   return (
     <>
       {isFollowing ? <FollowedRanks /> : null}
-      {showsRanks ? <RanksAndOptions /> : <SearchPreview />}
+      {showsOptions ? <RanksAndOptions /> : <SearchPreview />}
     </>
   );
 }
@@ -78,7 +83,7 @@ function ItemQuery(): ReactNode {
   );
 }
 
-function ProductPage(): ReactNode {
+function ItemPage(): ReactNode {
   const services = useServices();
   return (
     <>
@@ -136,11 +141,11 @@ function QueryPage(): ReactNode {
 
 export default function SearchPanel(): ReactNode {
   const isWithheld = useView(areResultsWithheld);
-  const isProduct = useView((state) => state.search.page === "item" && !areResultMarksHidden(state));
+  const isItem = useView(selectSearchPage) === "item";
   const page = useView((state) =>
     [
       isWithheld,
-      isProduct && [state.search.item?.id, isShardOverview(state)],
+      isItem && [state.search.item?.id, isShardOverview(state)],
       state.search.page,
       selectSentSearch(state) === undefined,
       isShardOverview(state) && state.search.page === "results" && state.search.sent?.at,
@@ -166,7 +171,7 @@ export default function SearchPanel(): ReactNode {
       }}
     >
       <h2 className="only-read">Search</h2>
-      {isWithheld ? <WithheldPage /> : isProduct ? <ProductPage /> : <QueryPage />}
+      {isWithheld ? <WithheldPage /> : isItem ? <ItemPage /> : <QueryPage />}
     </div>
   );
 }
