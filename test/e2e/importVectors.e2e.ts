@@ -94,6 +94,7 @@ test("a JSON Lines file loads on every replica, can be searched by item, and res
     .getByRole("button", { name: /東京 \d+/ })
     .nth(1)
     .click();
+  await page.getByRole("button", { name: "Find similar" }).click();
   await expect(page.getByText(/^similar to 東京 \d+$/)).toBeVisible();
   const { hash } = await readSettledState(page);
   await seekAndWait(page, 5.5);

@@ -66,17 +66,19 @@ test("shows one column per replica for a text query, and searches for similar it
   await expect(page.getByRole("textbox", { name: "Search products" })).toBeFocused();
   await page.keyboard.type("warm jacket for rain");
   const table = await openRanks(page);
-  await expect(table.getByRole("columnheader")).toHaveText(["correct top 5", "r1", "r2", "r3"]);
+  await expect(table.getByRole("columnheader")).toHaveText(["correct top 5 similarity", "r1", "r2", "r3"]);
   const first = table.getByRole("row", { name: /^1 / });
   await expect(first).toContainText(/jacket/i);
   await expect(table.getByRole("row", { name: /^recall@5 5\/5 5\/5 5\/5$/ })).toBeVisible();
 
-  const item = first.getByRole("button", { name: /find similar/ });
+  const item = first.getByRole("button", { name: /similarity/ });
   const name = (await item.innerText()).split("\n")[0]?.replace(/:.*/, "").trim() ?? "";
   await item.click();
+  await page.getByRole("button", { name: "Find similar" }).click();
   await expect(page.getByRole("region", { name: "Search panel" }).getByRole("textbox")).toHaveValue(
     `similar to ${name}`,
   );
+  await openRanks(page);
   await expect(table.getByRole("row", { name: new RegExp(`^1 ${name}`) })).toBeVisible();
   await page.getByRole("textbox", { name: "Search products" }).clear();
   await expect(table).toHaveCount(0);

@@ -50,11 +50,14 @@ function findStalestClient({ clients, replicas }: ViewState): ClientId | undefin
 
 /** Choosing a client or a replica returns to the preview. A lesson's product belongs to the lesson's client. */
 export function updateSearch({ store }: Services, changes: Partial<SearchState>): void {
-  const { search } = store.getState();
+  const { search, picture, mapReplica } = store.getState();
   const { clientId = search.clientId } = changes;
   const sent = "clientId" in changes || "replicaId" in changes ? undefined : search.sent;
   const sought = clientId === search.clientId ? search.sought : undefined;
-  store.setState({ search: { ...search, sent, sought, ...changes } });
+  store.setState({
+    search: { ...search, sent, sought, ...changes },
+    mapReplica: picture === "map" ? (changes.replicaId ?? mapReplica) : mapReplica,
+  });
 }
 
 /** Opens the panel, by default on its results, and leaves the focus where it is. */
@@ -191,7 +194,7 @@ export async function sendSearch(services: AppServices): Promise<void> {
 /** Shows a search that was sent earlier, under its own query. */
 export async function showSentSearch(services: AppServices, search: UserSearch): Promise<void> {
   const { clientId, askedAt: at, requestId } = search;
-  const { searches, notify } = services.store.getState();
+  const { searches, query: visible, notify } = services.store.getState();
   const laterCount = searches.filter((one) => one.clientId === clientId && one.askedAt === at).indexOf(search);
   const { inputs } = await services.session.inputs();
   const command = inputs.commands
@@ -200,7 +203,9 @@ export async function showSentSearch(services: AppServices, search: UserSearch):
     )
     .at(-1 - laterCount);
   if (command === undefined) return notify("The run did not record the query of this search.");
-  const query = searchCommandToQuery(command);
+  // The command does not name the item of a search for similar items.
+  const isVisible = visible.vector?.every((value, index) => value === command.values[index]);
+  const query = isVisible ? visible : searchCommandToQuery(command);
   setQuery(services, query);
   showSearch(services, { clientId, replicaId: undefined, sent: { clientId, at, requestId, label: query.label } });
 }

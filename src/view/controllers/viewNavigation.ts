@@ -45,7 +45,8 @@ function findShownReplica({ store, frames }: Pick<AppServices, "store" | "frames
   const state = store.getState();
   if (isShardOverview(state)) return undefined;
   const client = state.sharded ? undefined : selectSearchingClient(state);
-  const usual = client && frames.latest ? predictRead(frames.latest, client) : state.replicas[0];
+  const usual =
+    client && frames.latest ? predictRead(frames.latest, client) : state.replicas.find(({ alive }) => alive);
   return state.search.replicaId ?? selectSentSearch(state)?.answeredBy ?? usual?.replicaId;
 }
 

@@ -45,7 +45,7 @@ export function getProductNote(product: MarkedResult): Note | undefined {
     case undefined:
       return isSubstitute ? { words: "shown instead" } : undefined;
     case "missing":
-      return { words: hasOlder ? "only a stale version here" : "missing here" };
+      return { words: hasOlder ? "missing: stale version here" : "missing here" };
     case "unsearchable":
       if (!isShown) return { words: "here, but not yet searchable" };
       return { words: product.now === undefined ? "deleted, but still searchable" : "update not yet searchable" };

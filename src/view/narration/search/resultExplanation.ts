@@ -20,6 +20,8 @@ export interface Listing {
   readonly resultCount: number;
   /** The similarity that a sent search reported. */
   readonly score?: number | undefined;
+  /** True if a sent search returned a version that was not outdated at that time. */
+  readonly wasCorrect?: boolean;
 }
 
 export interface VectorRow {
@@ -114,6 +116,11 @@ function narrateHeld(listing: Listing, held: Placed, vectors: ResultVectors): Re
   const score = formatSimilarity(held.score);
   const instead = vectors.latest === undefined ? score : formatSimilarity(vectors.latest.score);
   const scores = instead === score ? score : `${score} instead of ${instead}`;
+  if (listing.wasCorrect && (held.status === "stale" || held.status === "deleted")) {
+    const change = held.status === "deleted" ? "The item is gone now" : `It is ${instead} now`;
+    const reason = `Its similarity was ${score} at the time of the search. ${change}.`;
+    return { sentence: "The item has changed since.", reason, isWrong: false };
+  }
   switch (held.status) {
     case "current":
       return narrateRank(listing, held, vectors);

@@ -1,7 +1,10 @@
 /** The search panel's words for where an answer comes from, and for how good each replica's own answer is. */
+
 import { plural } from "../../../base/formatText.ts";
+import { between } from "../../../base/units.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
+import { describeDuration } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";
@@ -26,12 +29,14 @@ export function describePreview({
 }
 
 /** Follows "Sent at 10.600 s:". */
-export function describeShardReplies({ client, parts, outcome }: MergedAnswer): string {
+export function describeShardReplies({ client, parts, outcome, askedAt, endedAt }: MergedAnswer): string {
   const name = shownName(client);
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
   const heard = parts.filter((part) => part.outcome === "answered").length;
+  const wait =
+    outcome === "partial" ? `, and gave up on the rest after ${describeDuration(between(askedAt, endedAt))}` : "";
   const untold = outcome === "whole" && heard < parts.length ? ", but got no error" : "";
-  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}.`;
+  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}${wait}.`;
 }
 
 export interface AnswerVerdict {

@@ -10,7 +10,7 @@ export function describeDrawnNumbers(query: Float32Array, drawnCount: number): s
   const size = `A vector has ${formatCount(query.length)} numbers`;
   if (drawnCount === query.length) return `${size}. All are drawn, sorted by the query’s values.`;
   if (drawnCount < query.filter((value) => value !== 0).length)
-    return `${size}. These ${drawnCount} have the largest magnitude in the query, sorted by its values.`;
+    return `${size}. These are the ${drawnCount} furthest from zero in the query, sorted by its values.`;
   return drawnCount === 1
     ? `${size}. Only this one is not zero in the query.`
     : `${size}. Only these ${drawnCount} are not zero in the query, sorted by its values.`;

@@ -4,6 +4,7 @@ import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Item, ItemPayload } from "../../../model/protocol/item.ts";
 import type { RequestId } from "../../../model/protocol/replication/log.ts";
+import type { MergedItems } from "../../../model/protocol/shards/shardSearch.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 
 /** A search that a client sent at time `at`. */
@@ -15,6 +16,7 @@ export interface SentSearchState {
   readonly label: string;
   /** With shards, the answer once it is complete. It is kept here because frames have only the last few. */
   readonly answer?: MergedAnswer | undefined;
+  readonly items?: MergedItems | undefined;
 }
 
 export interface SearchState {

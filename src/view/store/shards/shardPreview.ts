@@ -31,6 +31,8 @@ export interface PreviewPart extends AnswerPart {
 export interface ShardPreview extends MergedAnswer {
   readonly parts: readonly PreviewPart[];
   readonly items: MergedItems;
+  /** The items that are wrong or missing because their latest write was lost. */
+  readonly lostIds?: readonly string[];
 }
 
 interface ShardAnswer {
@@ -120,6 +122,7 @@ export function buildShardPreview(compared: ShardedComparison): ShardPreview {
       const why = found.some((one) => one.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
+    lostIds: answers.flatMap(({ marked }) => marked.filter(({ mark }) => mark === "lost").map(({ item }) => item.id)),
     truth: best.map(({ id, shard }) => ({ id, shard })),
     items: { returned: found.map(({ item }) => item), best },
   };

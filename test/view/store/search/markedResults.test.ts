@@ -75,7 +75,7 @@ function faultOf(
     switch (words) {
       case "missing here":
         return !isShown && held === undefined && !isLost && best.includes(item.id);
-      case "only a stale version here":
+      case "missing: stale version here":
         return !isShown && held !== undefined && isOlder && !isLost && best.includes(item.id);
       case "lost":
         return !isShown && isLost && best.includes(item.id);
@@ -146,7 +146,7 @@ describe("marked results", () => {
     const rare = [
       "",
       "missing here",
-      "only a stale version here",
+      "missing: stale version here",
       "shown instead",
       "was deleted",
       "renamed to",

@@ -83,8 +83,9 @@ export function useSearchPreview(isShown: (state: ViewState) => boolean = isPrev
   return useMemo(() => {
     if (comparison === undefined || config === undefined) return undefined;
     const members = comparison.answers.map(({ replicaId }) => replicaId);
+    const first = comparison.answers.find(({ alive }) => alive)?.replicaId ?? members[0];
     // The chosen replica may have left the cluster.
-    const replicaId = members.find((id) => id === chosen) ?? (hasClient ? undefined : members[0]);
+    const replicaId = members.find((id) => id === chosen) ?? (hasClient ? undefined : first);
     return derivePreview({ clientId, replicaId }, comparison, { config, replicas, cuts, policy });
   }, [clientId, chosen, hasClient, comparison, config, replicas, cuts, policy]);
 }

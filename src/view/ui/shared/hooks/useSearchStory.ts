@@ -7,11 +7,11 @@ import { useSearchPreview } from "./useSearchPreview.ts";
 
 /** Returns undefined without either, and inside a shard. The object is stable until its text changes. */
 export function useSearchStory(): Story | undefined {
-  const watching = useSearchPreview();
+  const preview = useSearchPreview();
   return useEqualView((state) => {
     const { config, resultStory } = state;
     if (config === undefined || state.sharded !== undefined) return undefined;
     if (resultStory !== undefined) return narrateResult(createStoryContext(state, config), resultStory);
-    return watching && narrateSearch(createStoryContext(state, config), watching);
+    return preview && narrateSearch(createStoryContext(state, config), preview);
   });
 }

@@ -2,7 +2,7 @@
 
 import { screen, waitFor, within } from "@testing-library/react";
 import { gzipSync } from "fflate";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import type { DataFileResult, ReadFileInWorker } from "../../../../../src/data/fileReading.ts";
 import { isDatasetInMemory, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
@@ -20,6 +20,15 @@ import {
   sampleNumpyFile,
   sampleVectorRow,
 } from "../../../../support/sampleVectorFiles.ts";
+
+/** A page unloads unused vectors after a delay, which must not hit the vectors of a later test. */
+async function renderPage(...options: Parameters<typeof renderDialogs>) {
+  const app = await renderDialogs(...options);
+  onTestFinished(() => {
+    app.session.inputs = () => Promise.reject(new Error("The test has ended."));
+  });
+  return app;
+}
 
 afterEach(() => {
   unloadAllBut([]);
@@ -49,7 +58,7 @@ function rowOf(at: number, words: string): string {
 
 describe("the import dialog", () => {
   it("previews the file, and starts a run only on confirmation", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     expect(dialog.getByText(/Your file is never uploaded/)).toBeVisible();
     await choose(app, jsonLines());
@@ -78,7 +87,7 @@ describe("the import dialog", () => {
   });
 
   it("offers to choose other columns, and returns to the preview", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     await choose(app, jsonLines());
     await app.user.click(await dialog.findByRole("button", { name: "Choose columns…" }));
@@ -89,7 +98,7 @@ describe("the import dialog", () => {
   });
 
   it("reports a bad file without opening a run, and accepts another", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     await choose(app, jsonLines("items.jsonl", `${sampleJsonLines(3)}\n{"id":"x","embedding":[1,2]}`));
     expect(
@@ -106,7 +115,7 @@ describe("the import dialog", () => {
   });
 
   it("asks for the columns when they are ambiguous", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     const text = sampleJsonLines(20).replaceAll('"embedding":', '"e5":[0.5,1.5],"minilm":').replaceAll('"id"', '"key"');
     await choose(app, jsonLines("items.jsonl", text));
@@ -122,7 +131,7 @@ describe("the import dialog", () => {
   });
 
   it("offers separator and encoding options for a gzipped CSV", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     const lists = "key,e5,minilm\na,[1 2],[3 4]\nb,[2 1],[4 3]\n";
     await choose(app, new File([gzipSync(new TextEncoder().encode(lists))], "items.csv.gz"));
@@ -132,7 +141,7 @@ describe("the import dialog", () => {
   });
 
   it("asks for the encoding where a file needs it, and reads the file with that", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     const latin = Uint8Array.from("id;x;y\nTür;0,5;1,5\nTor;1,5;2,5\n", (letter) => letter.charCodeAt(0));
     await choose(app, new File([latin], "items.csv"));
@@ -144,7 +153,7 @@ describe("the import dialog", () => {
   });
 
   it("offers to skip invalid rows, and lists what was skipped", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const dialog = await openDialog(app);
     await choose(app, new File(["id;x;y\na;0,5;1\nb;nan;1\nc;0;0\na;2;0,25\nd;0,25;3\n"], "items.csv"));
     expect(await dialog.findByText(/^Row 2 \(line 3\): number 1 is not a number \(NaN\)\. Ids: /)).toBeVisible();
@@ -166,7 +175,7 @@ describe("the import dialog", () => {
       const problem = { message: "Too many.", samples: [{ first: 12_500 }, { every: 5 }] };
       return { result: Promise.resolve({ ok: false, problem }), cancel: () => undefined };
     };
-    const app = await renderDialogs({ readFileInWorker });
+    const app = await renderPage({ readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines());
     await app.user.click(await dialog.findByRole("button", { name: "Import the first 12,500 rows" }));
@@ -185,7 +194,7 @@ describe("the import dialog", () => {
       });
       return { result, cancel: () => (cancelled += 1) };
     };
-    const app = await renderDialogs({ readFileInWorker });
+    const app = await renderPage({ readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines());
     expect(await dialog.findByText(/Reading items\.jsonl…/)).toBeVisible();
@@ -209,7 +218,7 @@ describe("the import dialog", () => {
       result: Promise.resolve({ ok: true, table, norms: new Float64Array([1]) }),
       cancel: () => undefined,
     });
-    const app = await renderDialogs({ frame: aFrame({ config: aConfig(5) }), readFileInWorker });
+    const app = await renderPage({ frame: aFrame({ config: aConfig(5) }), readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines("big.npy", "x"));
     expect(await dialog.findByText(/^Memory with 3 replicas$/)).toBeVisible();
@@ -226,7 +235,7 @@ describe("the import dialog", () => {
 describe("a run that was made with a file", () => {
   it("asks for the file, rejects a different one and resumes with the right one", async () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
-    const app = await renderDialogs();
+    const app = await renderPage();
     const opened: ImportedDataset[] = [];
     const goOn = async (found: ImportedDataset) => {
       opened.push(found);
@@ -251,7 +260,7 @@ describe("a legacy run whose file now parses differently", () => {
   it("opens under its original digest, with a notice", async () => {
     const { data: now } = await readVectorTable("items.jsonl", sampleJsonLines());
     const { fileDigest: _, ...before } = { ...now, digest: "0123456789abcdef", rows: 101 };
-    const app = await renderDialogs();
+    const app = await renderPage();
     const goOn = async (found: ImportedDataset) => {
       expect(found).toMatchObject({ digest: before.digest, rows: 100 });
       expect(isDatasetInMemory(before)).toBe(true);
@@ -266,7 +275,7 @@ describe("a legacy run whose file now parses differently", () => {
 
 describe("a file that is dropped or chosen under Runs", () => {
   it("is recognised as vectors or a scenario by its content", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     await openFile(app.services, new File([`[${sampleVectorRow(1).join(",")}]\n`], "vectors.json"));
     const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
     expect(await dialog.findByText(/^vectors\.json, \d+ bytes$/)).toBeVisible();
@@ -281,7 +290,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   });
 
   it("is a scenario only if it declares the format, in any encoding", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     await openFile(app.services, new File(['{"doc 1": [0.5, 2], "doc 2": [1, 0.25]}'], "mine.json"));
     const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
     expect(await dialog.findByText(/^mine\.json, \d+ bytes$/)).toBeVisible();
@@ -296,7 +305,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   });
 
   it("is read regardless of its extension, or rejected with the name of its format", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     await openFile(app.services, new File(["INSERT INTO items VALUES (7, 'ant', '[0.5,1]');\n"], "shop.sql"));
     const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
     expect(await dialog.findByText(/^shop\.sql, \d+ bytes$/)).toBeVisible();
@@ -308,7 +317,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   });
 
   it("asks for the vector file that a scenario needs, and then opens it", async () => {
-    const app = await renderDialogs();
+    const app = await renderPage();
     const scenario = {
       format: "replicascope-scenario",
       version: 1,

@@ -139,6 +139,7 @@ it("keeps the version that a sent search returned", async () => {
   await screen.findByText(/^Sent at/);
   await openRank(1);
   await expectRow("result", `old ${returned}`);
+  await findHeadline("The item has changed since.");
   await press("Compare the replicas now");
   await expectRow("result", await recompute(page, r3));
 });
@@ -181,7 +182,7 @@ it("draws the three numbers in which colours differ", async () => {
 
 it.each([
   [2, /^A vector has 2 numbers\. All are drawn/],
-  [4_096, /^A vector has 4,096 numbers\. These 32 have/],
+  [4_096, /^A vector has 4,096 numbers\. These are the 32/],
 ])("draws imported vectors of %i dimensions", async (dimensions, caption) => {
   const table = await readVectorTable("items.jsonl", sampleJsonLines(30, dimensions));
   registerLoadedTable(table);

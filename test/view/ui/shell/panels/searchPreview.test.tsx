@@ -135,7 +135,7 @@ describe("the search preview", () => {
         .map(({ textContent }) => textContent?.replace(/\s+/g, " ").trim()),
     ).toEqual([
       "Hearth jacket €199.00 similarity 1.00",
-      "Downpour jacket similarity 1.00 missing here",
+      "Downpour jacket similarity would be 1.00 missing here",
       "Cloudburst jacket similarity 1.00 sees €229.00 now €205.90",
       "Ember jacket €139.90 similarity 1.00 shown instead",
     ]);

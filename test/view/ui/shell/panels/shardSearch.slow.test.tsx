@@ -70,7 +70,9 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
       items.find(({ payload }) => row.startsWith(payload.name)),
       row,
     );
-    expect(row).toContain(`similarity ${formatSimilarity(cosine(values, embedding.values))}`);
+    expect(row).toContain(
+      `similarity ${row.includes("missing") ? "would be " : ""}${formatSimilarity(cosine(values, embedding.values))}`,
+    );
   }
   expect(await screen.findByRole("heading", { name: "Shard A would not answer." })).toBeVisible();
   expect(screen.getByText("Preview:").parentElement).toHaveTextContent("m1, m2 and m3 are down");
@@ -83,8 +85,13 @@ it("shows what a dead shard costs, and the same rows for a sent search", async (
   act(() => updateSearch({ store }, { sent }));
   await screen.findByText(/heard from 5 of 6 shards/);
   await waitFor(() => expect(listRows()).toEqual(rows));
+  // A later search makes the run forget these items.
+  session.answers.mergedItems = async () => undefined;
+  await user.click(screen.getByRole("button", { name: "Options" }));
+  await user.click(screen.getByRole("button", { name: "Back to the results" }));
+  expect(listRows()).toEqual(rows);
   await user.click(screen.getByRole("button", { name: "Back to the preview" }));
-  await user.click(await screen.findByRole("button", { name: /^(?=.*similarity 1\.0).*missing/ }));
+  await user.click(await screen.findByRole("button", { name: /^(?=.*would be 1\.0).*missing/ }));
   expect(store.getState().search).toMatchObject({ page: "item", item: like });
 });
 

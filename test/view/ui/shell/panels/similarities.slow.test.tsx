@@ -60,7 +60,7 @@ async function openPanel(cluster: object) {
         row.querySelector(".result-name")?.textContent,
         isMissing ? 1 : replica,
       );
-      expect(row).toHaveTextContent(`similarity ${similarity}`);
+      expect(row).toHaveTextContent(`similarity ${isMissing ? "would be " : ""}${similarity}`);
       if (!isMissing) expect(row).toHaveTextContent(price);
     }
   };

@@ -16,6 +16,7 @@ interface MergedResultsProps {
   readonly answer: MergedAnswer;
   /** Without them, the rows have no prices and cannot be opened. */
   readonly items: MergedItems | undefined;
+  readonly lostIds?: readonly string[] | undefined;
 }
 
 interface Row {
@@ -56,12 +57,17 @@ export function MergedResults(props: MergedResultsProps): ReactNode {
           name={item?.payload.name ?? itemNames(dataset).get(id) ?? id}
           payload={item?.payload ?? initialItemPayload(dataset, id)}
           score={score}
+          isWrong={fault !== undefined && !hidesMarks}
           isAbsent={shard === undefined}
           value={item && shard !== undefined && formatProductValue(item.payload)}
           note={
             <>
               {shard === undefined ? null : <span className="quiet">shard {shardName(shard)} </span>}
-              {fault === undefined || hidesMarks ? null : <span className="flagged">{fault}</span>}
+              {fault === undefined || hidesMarks ? null : props.lostIds?.includes(id) ? (
+                <span className="lost strong">write lost or at risk</span>
+              ) : (
+                <span className="flagged">{fault}</span>
+              )}
             </>
           }
           onPress={item === undefined || hidesMarks ? undefined : () => openResult(services, item)}

@@ -24,14 +24,17 @@ interface ResultRowProps {
   readonly onPress?: (() => void) | undefined;
 }
 
-/** The bar runs from 0 to 1. A missing result has the similarity that it should have had. */
-function Similarity({ score }: { readonly score: number }): ReactNode {
+/** The bar runs from 0 to 1. A missing result has no bar, because its number is not the replica's. */
+function Similarity({ score, isAbsent }: { readonly score: number; readonly isAbsent: boolean }): ReactNode {
   return (
     <span className="result-similarity quiet unbroken">
-      <span className="result-bar" aria-hidden="true">
-        <span style={{ width: `${100 * Math.max(0, score)}%` }} />
-      </span>
+      {isAbsent ? null : (
+        <span className="result-bar" aria-hidden="true">
+          <span style={{ width: `${100 * Math.max(0, score)}%` }} />
+        </span>
+      )}
       <span className="result-measure only-read">similarity </span>
+      {isAbsent ? "would be " : ""}
       {formatSimilarity(score)}
     </span>
   );
@@ -50,7 +53,7 @@ export function ResultRow({
 }: ResultRowProps): ReactNode {
   const Row = onPress === undefined ? "div" : "button";
   return (
-    <li className="line line-above" data-noted={note === undefined ? undefined : ""} {...useItemHighlight(id)}>
+    <li className="line line-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>
       <Row
         type={onPress && "button"}
         className="result wide ink"
@@ -64,7 +67,7 @@ export function ResultRow({
         </span>{" "}
         {value ? <span className="result-value quiet unbroken">{value}</span> : null}{" "}
         <span className="result-details">
-          {score === undefined ? null : <Similarity score={score} />}{" "}
+          {score === undefined ? null : <Similarity score={score} isAbsent={isAbsent === true} />}{" "}
           {note === undefined ? null : <span className="result-note breaks">{note}</span>}
         </span>
       </Row>

@@ -31,6 +31,8 @@ interface ProductProps {
 function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
   const { store } = useServices();
   const { item, now, isShown, mark, awaited, score, trueScore = score } = product;
+  const hasOldVector = formatSimilarity(trueScore) !== formatSimilarity(score);
+  const isTaught = useView(({ search }) => search.lesson !== undefined);
   const price = isShown ? formatProductValue(item.payload) : "";
   const row = { id: item.id, name: item.payload.name, payload: item.payload, isAbsent: !isShown, score };
   if (hidesMarks) return <ResultRow {...row} value={price} />;
@@ -44,13 +46,15 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
         <span className="flagged">sees {price}</span> now {current} {write}
       </>
     );
-    return <ResultRow {...row} isWrong note={prices} onPress={open} />;
+    // The price does not explain another similarity. A lesson is about the price, and has no room for more.
+    return (
+      <ResultRow {...row} isWrong value={hasOldVector && !isTaught && "old vector"} note={prices} onPress={open} />
+    );
   }
   const note = mark === "lost" && isAtRisk ? { words: "its latest write is at risk" } : getProductNote(product);
   const isWrong = mark !== undefined && mark !== "unconfirmed";
   const style = !isWrong ? "quiet" : mark === "lost" && !isAtRisk ? "lost strong" : "flagged";
-  const correction =
-    formatSimilarity(trueScore) === formatSimilarity(score) || !isWrong ? "" : `now ${formatSimilarity(trueScore)}`;
+  const correction = hasOldVector && isWrong ? `now ${formatSimilarity(trueScore)}` : "";
   const words = note && (
     <>
       <span className={style}>{note.words}</span> {note.value ?? correction} {write}

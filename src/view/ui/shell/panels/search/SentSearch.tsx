@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
-import { openResult, updateSearch } from "../../../../controllers/search.ts";
+import { openResult } from "../../../../controllers/search.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,
@@ -12,10 +12,9 @@ import {
 import { describeHitFault, formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";
 import type { LaneSeries } from "../../../../store/runState.ts";
-import { useAction } from "../../../shared/controls/ActionButton.tsx";
-import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { ResultRow, SourceLine } from "./ResultRow.tsx";
+import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
 /** True if the leader that accepted the item's lost write still led, and so still had it, when the answer arrived. */
 function wasAtRisk({ marks, leaderships }: LaneSeries, { askedAt, latency }: UserSearch, id: string): boolean {
@@ -51,11 +50,8 @@ function Hit({ hit, search, isAbsent }: HitProps): ReactNode {
 }
 
 export function SentSearch({ search }: { readonly search: UserSearch }): ReactNode {
-  const services = useServices();
   const { neighbours, missing, askedAt, outcome } = search;
   const hasController = useView(selectHasController);
-  const isHeld = useView(({ playing }) => !playing && outcome === "pending");
-  const { perform: play } = useAction("playPause");
   return (
     <>
       <div role="status">
@@ -63,16 +59,7 @@ export function SentSearch({ search }: { readonly search: UserSearch }): ReactNo
           {describeSearchOutcome(search)}
         </SourceLine>
       </div>
-      <p className="row wrap apart">
-        <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
-          Back to the preview
-        </LinkButton>
-        {isHeld ? (
-          <LinkButton isTarget onPress={play}>
-            Play to get the answer
-          </LinkButton>
-        ) : null}
-      </p>
+      <SentSearchLinks isPending={outcome === "pending"} />
       {neighbours.length + missing.length === 0 ? null : (
         <ol className="results column" aria-label="Results">
           {[...neighbours, ...missing]

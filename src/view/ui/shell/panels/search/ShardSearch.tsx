@@ -2,7 +2,6 @@
 
 import { type ReactNode, useEffect, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
-import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { updateSearch } from "../../../../controllers/search.ts";
@@ -14,7 +13,6 @@ import { describeShardPreview } from "../../../../narration/shards/shardPreviewT
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
 import type { SentSearchState } from "../../../../store/search/searchState.ts";
 import { selectSentQuery, selectShardPreview } from "../../../../store/shards/shownSearch.ts";
-import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NprobeControl } from "../../../views/cluster/shards/NprobeControl.tsx";
 import { useDisplayedSearch } from "../../../views/cluster/shards/useDisplayedSearch.ts";
@@ -23,6 +21,7 @@ import { MergedResults } from "./MergedResults.tsx";
 import RecentShardSearches from "./RecentShardSearches.tsx";
 import { SourceLine } from "./ResultRow.tsx";
 import { RoutingField } from "./RoutingField.tsx";
+import { SentSearchLinks } from "./SentSearchLinks.tsx";
 
 /** Announces one preview for each query, because the preview keeps changing while the run plays. */
 function PreviewAnnouncer({ text }: { readonly text: string | undefined }): ReactNode {
@@ -46,7 +45,7 @@ function Preview(): ReactNode {
   return (
     <>
       <SourceLine label="Preview:">{text ?? "searching…"}</SourceLine>
-      {preview && <MergedResults answer={preview} items={preview.items} />}
+      {preview && <MergedResults answer={preview} items={preview.items} lostIds={preview.lostIds} />}
       <PreviewAnnouncer text={text && `Results for “${label}”: ${text}`} />
     </>
   );
@@ -54,34 +53,38 @@ function Preview(): ReactNode {
 
 function SentResults({ answer }: { readonly answer: MergedAnswer }): ReactNode {
   const services = useServices();
-  const [items, setItems] = useState<MergedItems>();
-  const { number } = answer;
+  const sent = useView(({ search }) => search.sent);
+  const items = sent?.items;
+  // The run keeps the items of only its last search.
   useEffect(() => {
-    void notifyOnError(services, async () => setItems(await services.session.ask("mergedItems", number)));
-  }, [services, number]);
+    if (sent?.answer === undefined || sent.items !== undefined) return;
+    const { number } = sent.answer;
+    void notifyOnError(services, async () => {
+      const found = await services.session.ask("mergedItems", number);
+      if (found && services.store.getState().search.sent === sent)
+        updateSearch(services, { sent: { ...sent, items: found } });
+    });
+  }, [services, sent]);
   return <MergedResults answer={answer} items={items} />;
 }
 
 function Sent({ sent }: { readonly sent: SentSearchState }): ReactNode {
-  const services = useServices();
   const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
   return (
     <>
       <div role="status">
         <SourceLine label={`${answer?.outcome === "skipped" ? "Not sent" : "Sent"} at ${formatClock(sent.at)}:`}>
-          {answer ? describeShardReplies(answer) : `${shownName(sent.clientId)} is waiting for ${asked}.`}
+          {answer
+            ? describeShardReplies(answer)
+            : `${shownName(sent.clientId)} asked ${asked}, and waits for the last reply or a timeout.`}
         </SourceLine>
         {answer?.outcome === "whole" ? (
           <p className="only-read"> Result: {describeMergedAnswerQuality(answer)}.</p>
         ) : null}
       </div>
-      <p>
-        <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
-          Back to the preview
-        </LinkButton>
-      </p>
-      {answer && <SentResults key={answer.number} answer={answer} />}
+      <SentSearchLinks isPending={answer === undefined} />
+      {answer && <SentResults answer={answer} />}
     </>
   );
 }

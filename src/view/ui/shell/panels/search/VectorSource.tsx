@@ -4,10 +4,11 @@ import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ResultVectors } from "../../../../../model/protocol/search/resultVectors.ts";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { openResult, updateSearch } from "../../../../controllers/search.ts";
+import { showSearch, updateSearch } from "../../../../controllers/search.ts";
 import type { AnswerVerdict } from "../../../../narration/search/searchSourceText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import { selectShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
@@ -34,8 +35,10 @@ export function VectorSource({
   const panelId = useId();
   if (isOverview || sentAt !== undefined || comparison === undefined) {
     const compare = (): void => {
-      services.store.getState().showShard(vectors.shard);
-      openResult(services, listing.item);
+      const state = services.store.getState();
+      const part = selectShardPreview(state)?.parts.find(({ shard }) => shard === vectors.shard);
+      state.showShard(vectors.shard);
+      showSearch(services, { page: "item", item: listing.item, replicaId: part?.asked.at(-1)?.copy });
     };
     return (
       <>

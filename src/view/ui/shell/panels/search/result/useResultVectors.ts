@@ -33,10 +33,14 @@ function findInPreview(source: Listing["source"], item: Item, results: readonly 
   return { source, item: listed ?? item, rank: listed && results.indexOf(listed) + 1, resultCount: results.length };
 }
 
-function findInSent(item: Item, results: readonly (Result & { readonly score: number })[]): Listing {
+function findInSent(
+  item: Item,
+  results: readonly (Result & { readonly score: number; readonly fault?: string | undefined })[],
+): Listing {
   const hit = findResult(item, results);
   const rank = hit && results.indexOf(hit) + 1;
-  return { source: "sent", item, rank, score: hit?.score, resultCount: results.length };
+  const wasCorrect = hit?.fault === undefined || hit.fault === "unconfirmed";
+  return { source: "sent", item, rank, wasCorrect, score: hit?.score, resultCount: results.length };
 }
 
 function selectShardListing(state: ViewState, item: Item): Listing | undefined {

@@ -1,0 +1,28 @@
+/** The ways to leave a sent search, or to shorten the wait for its answer. */
+import type { ReactNode } from "react";
+import { updateSearch } from "../../../../controllers/search.ts";
+import { performStoryAction } from "../../../../controllers/storyActions.ts";
+import { useAction } from "../../../shared/controls/ActionButton.tsx";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+export function SentSearchLinks({ isPending }: { readonly isPending: boolean }): ReactNode {
+  const services = useServices();
+  const isPlaying = useView((state) => state.playing);
+  // In slow motion, a timeout takes most of a minute.
+  const isSlow = useView((state) => state.playbackRate < 1);
+  const { perform: play } = useAction("playPause");
+  const speedUp = (): Promise<void> => performStoryAction(services, { kind: "play", rate: 1 });
+  return (
+    <p className="row wrap apart">
+      <LinkButton isTarget onPress={() => updateSearch(services, { sent: undefined })}>
+        Back to the preview
+      </LinkButton>
+      {isPending && (isSlow || !isPlaying) ? (
+        <LinkButton isTarget onPress={isPlaying ? speedUp : play}>
+          {isPlaying ? "Wait at real speed" : "Play to get the answer"}
+        </LinkButton>
+      ) : null}
+    </p>
+  );
+}
