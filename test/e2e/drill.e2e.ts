@@ -205,7 +205,7 @@ for (const shards of [undefined, { count: 2, machines: 3 }])
     const [, member = "", item = ""] = /([rm]\d) gives.*“(.*)”/s.exec(await story.innerText()) ?? [];
     await expect(page.getByRole("tab", { name: member, selected: true })).toBeVisible();
     const first = page.getByRole("list", { name: "Results" }).getByRole("listitem").first();
-    await expect(first).toContainText(`${item} missing here`);
+    await expect(first).toContainText(`${item} similarity would be 1.00 missing here`);
     await expectAccessible(page, "a wrong answer");
     await page.getByRole("tab", { name: "correct" }).first().click();
     await expect(first).not.toContainText("missing here");

@@ -54,7 +54,7 @@ export function getProductNote(product: MarkedResult): Note | undefined {
     case "skipped":
       return { words: "here, but the search missed it" };
     case "unconfirmed":
-      return { words: "not acknowledged yet" };
+      return { words: isShown ? "not acknowledged yet" : "hidden by a newer write" };
     case "outdated":
       return describeStaleProduct(product);
     case "ghost":

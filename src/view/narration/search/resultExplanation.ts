@@ -88,7 +88,7 @@ function narrateAbsence(listing: Listing, { asked, latest }: ResultVectors): Res
     sent: "The results lacked this item.",
     unanswered: "This search has no answer.",
   };
-  const cause = source === "replica" ? "It has no searchable vector for it. " : "";
+  const cause = source === "replica" ? "Its searchable data lacks the vector. " : "";
   const reason =
     vector === undefined
       ? "The item was deleted, or has no acknowledged write."

@@ -16,7 +16,7 @@ export function describeDrawnNumbers(query: Float32Array, drawnCount: number): s
     : `${size}. Only these ${drawnCount} are not zero in the query, sorted by its values.`;
 }
 
-/** Takes the drawn numbers of a vector and, unless it is the query, those of the query. */
+/** Takes the drawn numbers of a vector and, unless it is the query, the query's numbers. */
 export function describeBars(values: readonly number[], query?: readonly number[]): string {
   const [highest, lowest] = [Math.max(...values), Math.min(...values)].map((value) => formatSimilarity(value));
   const range = `${plural(values.length, "bar")} between ${lowest} and ${highest}`;

@@ -91,6 +91,7 @@ function faultOf(
         return isShown && isOlder && !isLost && saved?.item?.payload === now;
       case "its latest update was lost":
         return isShown && isLost && saved?.item !== undefined;
+      case "hidden by a newer write":
       case "not acknowledged yet":
         return true;
       default:

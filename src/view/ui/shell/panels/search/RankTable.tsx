@@ -35,6 +35,8 @@ import { FollowedTag } from "./FollowedResult.tsx";
 
 /** Number of columns above which the name of a row is on a line of its own. */
 const STACK_ABOVE_COLUMNS = 5;
+/** The similarities of colours have up to six decimals. */
+const STACK_COLOURS_ABOVE_COLUMNS = 3;
 
 interface CellProps {
   readonly cell: SearchCell;
@@ -223,7 +225,8 @@ export function RankTable({ comparison, similarity }: RankTableProps) {
   }
   const rows = onlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
   const hidden = table.rows.length - rows.length;
-  const isNarrow = columns.length > STACK_ABOVE_COLUMNS;
+  const isOfColours = table.rows[0]?.item.payload.kind === "colour";
+  const isNarrow = columns.length > (isOfColours ? STACK_COLOURS_ABOVE_COLUMNS : STACK_ABOVE_COLUMNS);
   const hasFaults = columns.some(differs);
   const answering = columns.filter((column) => column.alive).length;
   return (

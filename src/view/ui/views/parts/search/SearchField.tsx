@@ -69,11 +69,10 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
   const [typed, type] = useDebouncedQuery();
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
   const isLabel = typed === undefined && text !== words;
-  useImperativeHandle(ref, () => ({
-    flush: async () => {
-      if (typed !== undefined) await setTextQuery(services, typed);
-    },
-  }));
+  const flush = async (): Promise<void> => {
+    if (typed !== undefined) await setTextQuery(services, typed);
+  };
+  useImperativeHandle(ref, () => ({ flush }));
   const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
   const input = useRef<HTMLInputElement>(null);
   const isExample = query.isExample === true && typed === undefined;
@@ -105,6 +104,8 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
           placeholder={placeholder}
           value={text}
           onFocus={({ target }) => (showsLabel === true ? target.select() : undefined)}
+          // The next click may replace the field before the pause in typing has passed.
+          onBlur={() => (typed === words ? undefined : void flush())}
           onChange={({ target }) => type({ text: target.value, isSent: false })}
         />
         {isColour ? (
