@@ -5,12 +5,12 @@ import { buildReadFacts } from "../model/observers/buildFrame.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { MergedItems, ShardComparison, ShardedComparison } from "../model/protocol/shards/shardSearch.ts";
 import { listOmittedShards } from "../model/shards/omittedShards.ts";
-import { predictTargets } from "../model/shards/searchTargets.ts";
 import { listReplicaNames } from "../model/shards/shardedFrame.ts";
 import { searchedShards } from "../model/shards/shardSelection.ts";
 import type { ShardedWorld } from "../model/shards/state.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import { compareSearch, type SearchableRun } from "./searchComparison.ts";
+import { predictTargets } from "./searchTargets.ts";
 
 /** Searches every replica of every shard, and finds out which of them `client` would ask. */
 export async function compareShards(

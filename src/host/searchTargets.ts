@@ -1,12 +1,12 @@
 /** Predicts where a client would send a search, by running the router and the client on copies of their state. */
-import { type ClientId, clientSlotOf, type ReplicaId } from "../../base/ids.ts";
-import { later, type Micros } from "../../base/units.ts";
-import { stepClient } from "../client/client.ts";
-import { type ClientState, nextClientTimerAt } from "../client/state.ts";
-import type { RunConfig } from "../protocol/config/config.ts";
-import type { ReadQuery } from "../protocol/network/messages.ts";
-import { chooseReplicas } from "./replicaSelection.ts";
-import type { ShardedWorld } from "./state.ts";
+import { type ClientId, clientSlotOf, type ReplicaId } from "../base/ids.ts";
+import { later, type Micros } from "../base/units.ts";
+import { stepClient } from "../model/client/client.ts";
+import { type ClientState, nextClientTimerAt } from "../model/client/state.ts";
+import type { RunConfig } from "../model/protocol/config/config.ts";
+import type { ReadQuery } from "../model/protocol/network/messages.ts";
+import { chooseReplicas } from "../model/shards/replicaSelection.ts";
+import type { ShardedWorld } from "../model/shards/state.ts";
 
 /** Enough for a hedged read to reach every replica. */
 const MAX_TIMERS = 32;
