@@ -17,7 +17,10 @@ async function startDemo(page: Page) {
   let clicks = 0;
   const click = async (...targets: readonly (string | RegExp | Locator)[]) => {
     for (const target of targets) {
-      await (typeof target === "string" || target instanceof RegExp ? button(target) : target).click();
+      const control = typeof target === "string" || target instanceof RegExp ? button(target) : target;
+      // The run pauses at an arbitrary moment, so a message may cover the middle of a link.
+      const isLink = target instanceof RegExp && target.source.startsWith("^link");
+      await (isLink ? control.press("Enter") : control.click());
       clicks += 1;
       expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
     }
