@@ -5,6 +5,7 @@ import type { HashText } from "../base/hash.ts";
 import type { FileChoices } from "../model/protocol/dataset.ts";
 import type { LoadedTable } from "./loadedDatasets.ts";
 import type { ReadProblem } from "./readers/vectorTable.ts";
+import type { TextFile } from "./texts/textFile.ts";
 
 /**
  * The file's vectors, or an error. `norms` holds their lengths before normalisation, and `columns` the names from which
@@ -23,9 +24,13 @@ export type DataFileResult =
     }
   | { readonly ok: false; readonly problem: ReadProblem };
 
+export type ImportResult = DataFileResult | { readonly ok: true; readonly textFile: TextFile };
+
 /** The user's import options. `wanted` is the digest of the data that a saved run needs. */
 export interface DataFileOptions extends FileChoices {
   readonly wanted?: HashText | undefined;
+  /** What to read from the file, where the other options leave that open. */
+  readonly content?: "texts" | "vectors" | undefined;
 }
 
 /** A file that another thread is reading. */

@@ -7,11 +7,20 @@ export type BuiltInDataset = "products" | "colours";
 /** The rows taken from a file with too many rows: the first ones, or every n-th row, beginning with the first. */
 export type RowSample = { readonly first: number } | { readonly every: number };
 
+/** Embeds users' texts: the model all-MiniLM-L6-v2, or a hash of words and their parts. */
+export type EmbedderName = "minilm" | "lexical";
+
 /** Import options that cannot be inferred from the file. */
 export interface FileChoices {
   /** Name of the column or field with the ids, and of those with the vectors. */
   readonly idColumn?: string | undefined;
   readonly vectorColumns?: string | undefined;
+  /** The column with the texts. Several columns are joined with "+". */
+  readonly textColumn?: string | undefined;
+  /** Computes the vectors from the file's texts. If undefined, the vectors are read from the file. */
+  readonly embedder?: EmbedderName | undefined;
+  /** The embedder that made the vectors in the file, and can therefore embed typed texts. */
+  readonly queryEmbedder?: EmbedderName | undefined;
   /** The character between the cells of a text file; a space means any number of spaces and tabs. */
   readonly separator?: string | undefined;
   /** The encoding of a text file, by its name in `TextDecoder`. */
@@ -24,9 +33,13 @@ export interface FileChoices {
 /** The import options without undefined fields, so that equal options serialise identically. */
 export function choicesIn(facts: FileChoices): FileChoices {
   const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = facts;
+  const { textColumn, embedder, queryEmbedder } = facts;
   return {
     ...(idColumn === undefined ? {} : { idColumn }),
     ...(vectorColumns === undefined ? {} : { vectorColumns }),
+    ...(textColumn === undefined ? {} : { textColumn }),
+    ...(embedder === undefined ? {} : { embedder }),
+    ...(queryEmbedder === undefined ? {} : { queryEmbedder }),
     ...(separator === undefined ? {} : { separator }),
     ...(encoding === undefined ? {} : { encoding }),
     ...(sample === undefined ? {} : { sample }),
@@ -57,6 +70,11 @@ export type DatasetName = BuiltInDataset | ImportedDataset;
 /** True for vectors that the user has loaded, false for a built-in dataset. */
 export function isImportedDataset(name: DatasetName): name is ImportedDataset {
   return typeof name !== "string";
+}
+
+/** The embedder for texts that are typed into a run of imported items, if one is known. */
+export function findTextEmbedder(dataset: BuiltInDataset | FileChoices): EmbedderName | undefined {
+  return typeof dataset === "string" ? undefined : (dataset.embedder ?? dataset.queryEmbedder);
 }
 
 /** One of the contents that writes can give an item. `embedding` has `dimension` values and unit length. */

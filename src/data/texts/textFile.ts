@@ -1,0 +1,54 @@
+/** A file of texts that has been read, and its embedding into an ordinary table of vectors. */
+import type { FileChoices, ImportedDataset } from "../../model/protocol/dataset.ts";
+import { digestOfTable, type LoadedTable } from "../loadedDatasets.ts";
+import { EMBEDDERS, type TextEmbedder } from "./textEmbedder.ts";
+
+export interface TextFile {
+  /** The file, and the choices that read it in the same way again. They name the text column, if it has a name. */
+  readonly source: Pick<ImportedDataset, "file" | "bytes" | "fileDigest"> & FileChoices;
+  readonly ids: readonly string[];
+  readonly texts: readonly string[];
+  /** One line on where the ids and the texts come from. */
+  readonly taken: string;
+  /** The columns that have texts, as values of `textColumn`. Empty for plain text. */
+  readonly textColumns: readonly string[];
+  /** All column names. */
+  readonly columns: readonly string[];
+  /** Sentences about guesses and omitted rows. */
+  readonly notes: readonly string[];
+  /** True if the file also has numbers that could be read as vectors. */
+  readonly hasNumbers: boolean;
+}
+
+export interface EmbeddedFile {
+  readonly table: LoadedTable;
+  /** The number of texts of which only the beginning was embedded. */
+  readonly cutCount: number;
+}
+
+/** `onProgress` receives the number of texts that are done. */
+export async function embedTextFile(
+  { source, ids, texts }: Pick<TextFile, "source" | "ids" | "texts">,
+  embedder: TextEmbedder,
+  onProgress?: (doneCount: number) => void,
+): Promise<EmbeddedFile> {
+  const { dimension } = EMBEDDERS[embedder.name];
+  const vectors = new Float32Array(texts.length * dimension);
+  let cutCount = 0;
+  for (const [row, text] of texts.entries()) {
+    const { vector, isCut } = await embedder.embed(text);
+    vectors.set(vector, row * dimension);
+    if (isCut) cutCount += 1;
+    onProgress?.(row + 1);
+  }
+  const content = { ids, texts, vectors };
+  const digest = digestOfTable(content, dimension);
+  const data = { ...source, digest, rows: ids.length, dimension, embedder: embedder.name };
+  return { table: { data, ...content }, cutCount };
+}
+
+export function describeCutTexts(cutCount: number): string | undefined {
+  if (cutCount === 0) return undefined;
+  const texts = cutCount === 1 ? "1 long text was" : `${cutCount.toLocaleString("en-US")} long texts were`;
+  return `${texts} cut: the model reads only the first 256 tokens, about 200 words.`;
+}
