@@ -5,18 +5,20 @@
 import { existsSync } from "node:fs";
 import react from "@vitejs/plugin-react";
 import { playwright } from "@vitest/browser-playwright";
-import type { Plugin } from "vite";
+import type { Connect, Plugin } from "vite";
 import { defineConfig, type TestProjectConfiguration, type ViteUserConfig } from "vitest/config";
 import { buildIdPlugin } from "./src/build/buildId.ts";
 import { backdateBuildPlugin } from "./src/build/buildIfStale.ts";
 import { defineChunks } from "./src/build/codeSplitting.ts";
 import { customMediaPlugin } from "./src/build/customMedia.ts";
+import { createLicensePlugins } from "./src/build/licenses.ts";
 import { offlinePlugin } from "./src/build/offline.ts";
 import { PHONE_WORKER_REPLACEMENTS, phonePagePlugin } from "./src/build/phonePage.ts";
 import { listPreloadFiles, pagePreloadPlugin, workerPreloadPlugin } from "./src/build/preloadPlugins.ts";
 import { replaceModulesPlugin } from "./src/build/replaceModules.ts";
 import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
+import { answerModelRequest } from "./src/cli/model/modelRequests.ts";
 import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/shared/browser/breakpoints.ts";
 import { SlowestFirstSequencer } from "./test/runner/slowestFirst.ts";
 import { shouldFailRun } from "./test/runner/unhandledErrors.ts";
@@ -78,6 +80,17 @@ const previewClassroomHint: Plugin = {
       return void response.writeHead(404, { "Content-Type": "text/plain; charset=utf-8" }).end(words);
     });
   },
+};
+
+function offerModel({ middlewares }: { readonly middlewares: Connect.Server }): void {
+  middlewares.use((request, response, next) => answerModelRequest(request, response) || next());
+}
+
+// These hooks come before Vite's own middleware, which would answer with index.html.
+const modelServer: Plugin = {
+  name: "replicascope:model",
+  configureServer: offerModel,
+  configurePreviewServer: offerModel,
 };
 
 const excludedTests = ["test/long/**", "test/e2e/**", "test/bench/**", "node_modules/**"];
@@ -233,17 +246,14 @@ function listTestProjects(mode: string): TestProjectConfiguration[] {
 /** The word and product tables are large, but they load lazily. */
 const CHUNK_WARNING_LIMIT_KB = 2_000;
 
-/** Emits the licences of bundled dependencies. */
-const LICENSES = { fileName: "LICENSES.md" };
-
 /** `--mode node` bundles the CLI and library with their dependencies. */
 const nodeConfig: ViteUserConfig = {
+  plugins: [createLicensePlugins().main],
   ssr: { noExternal: true },
   build: {
     ssr: true,
     target: "node20.19",
     outDir: "dist/node",
-    license: LICENSES,
     chunkSizeWarningLimit: CHUNK_WARNING_LIMIT_KB,
     copyPublicDir: false,
     rolldownOptions: {
@@ -281,7 +291,11 @@ const createPhoneConfig = (matches: RequiredMatches): ViteUserConfig => ({
   },
 });
 
-const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig => ({
+const createAppConfig = (
+  mode: string,
+  matches: RequiredMatches,
+  licenses = createLicensePlugins(),
+): ViteUserConfig => ({
   // Relative URLs let dist/ be hosted under any path.
   base: "./",
   plugins: [
@@ -289,20 +303,24 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
     buildIdPlugin,
     customMediaPlugin(CUSTOM_MEDIA_QUERIES),
     matches.plugin,
+    licenses.main,
     ...(mode === "single"
       ? singleFilePlugins(matches)
       : [
           strictContentSecurityPolicy,
           previewCacheHeaders,
           previewClassroomHint,
+          modelServer,
           pagePreloadPlugin(matches),
           offlinePlugin,
           backdateBuildPlugin,
         ]),
   ],
+  // Vite's scan does not follow workers. It would reload the page when a worker first needs a dependency.
+  optimizeDeps: mode === "development" ? { entries: ["index.html", "src/**/*Worker.ts"] } : {},
   worker: {
     format: "es",
-    plugins: () => (mode === "single" ? [] : [workerPreloadPlugin(matches)]),
+    plugins: () => [licenses.worker, ...(mode === "single" ? [] : [workerPreloadPlugin(matches)])],
     rolldownOptions: {
       output: {
         codeSplitting: mode !== "single" && defineChunks(matches, "replica", ["run", "src/host/simulationService.ts"]),
@@ -312,7 +330,6 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
   build: {
     target: "es2022",
     sourcemap: false,
-    license: LICENSES,
     chunkSizeWarningLimit: CHUNK_WARNING_LIMIT_KB,
     modulePreload: { polyfill: false, ...(mode === "single" ? {} : { resolveDependencies: listPreloadFiles }) },
     rolldownOptions: {

@@ -259,7 +259,11 @@ const layers: readonly Layer[] = [
       ...["umap-js", "jsonc-parser"],
     ],
   },
-  { path: "host", layers: ["base", "model", "data"], packages: ["comlink"] },
+  {
+    path: "host",
+    layers: ["base", "model", "data"],
+    packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
+  },
   { path: "cli", layers: ["base", "model", "data", "host"], packages: ["node:"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {

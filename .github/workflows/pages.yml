@@ -22,6 +22,8 @@ jobs:
           cache: npm
       - name: Install the dependencies and build the page
         run: npm ci
+      - name: Add the embedding model and its licence
+        run: npm run model -- --dir dist/model
       - name: Leave out the command line and the library
         run: rm -r dist/node
       - uses: actions/upload-pages-artifact@v5

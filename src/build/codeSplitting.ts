@@ -5,6 +5,12 @@ import type { RequiredMatches } from "./requiredMatches.ts";
 /** Large data tables that are not needed at startup. */
 const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/files/imageExport/embeddedFont.ts"];
 
+/** The modules that run the embedding model. Their other imports are small, and stay in the shared chunks. */
+const MODEL_RUNTIME_MODULES = /[\\/](onnxruntime-web|@huggingface|host[\\/](modelRuntime|miniLm)\.ts)([\\/]|$)/;
+
+/** The built files that a browser must download only when the user asks for the model. */
+export const MODEL_RUNTIME_FILES = /^assets\/(modelRuntime-.*\.js|ort-wasm.*\.wasm)$/;
+
 /** True if `id` is the entry module or one of its transitive static imports. */
 function isReachableFrom(
   isEntry: (id: string) => boolean,
@@ -43,7 +49,7 @@ export function defineChunks(
           priority: 1 - at / parts.length,
         };
       }),
-      { name: "rest", priority: 0 },
+      { name: "rest", test: (id) => !MODEL_RUNTIME_MODULES.test(id), priority: 0 },
     ],
   };
 }

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
+import { MODEL_RUNTIME_FILES } from "./codeSplitting.ts";
 
 /** Must sit next to the page, because a service worker's scope is limited to its own folder. */
 const FILE_NAME = "offline.js";
@@ -25,7 +26,12 @@ export const offlinePlugin: Plugin = {
       // Names in assets/ have a hash of their content, so a hash of these names and the page tells versions apart.
       const version = createHash("sha256").update(built.sort().join()).update(page.source);
       for (const name of publicFiles) version.update(readFileSync(join(publicDir, name)));
-      const constants = { VERSION: version.digest("hex").slice(0, 16), FILES: ["./", ...publicFiles, ...built] };
+      const runtime = built.filter((name) => MODEL_RUNTIME_FILES.test(name));
+      const constants = {
+        VERSION: version.digest("hex").slice(0, 16),
+        FILES: ["./", ...publicFiles, ...built.filter((name) => !runtime.includes(name))],
+        MODEL_RUNTIME: runtime,
+      };
       const lines = Object.entries(constants).map(([name, value]) => `const ${name} = ${JSON.stringify(value)};\n`);
       const worker = readFileSync(join(import.meta.dirname, "serviceWorker.js"), "utf8");
       this.emitFile({ type: "asset", fileName: FILE_NAME, source: `${lines.join("")}\n${worker}` });

@@ -1,5 +1,5 @@
-// Keeps the files of the page in the browser, for when its server cannot be reached. The build writes VERSION and FILES
-// above this text.
+// Keeps the files of the page in the browser, for when its server cannot be reached. The build writes VERSION, FILES
+// and MODEL_RUNTIME above this text.
 //
 // The page itself comes from the server whenever that answers. So a new version, or another page that is now served at
 // this address, appears with the next start. Files in assets/ have a hash of their content in the name and can never be
@@ -20,12 +20,24 @@ const NETWORK_TIMEOUT_MS = /^(localhost|127\..*|\[::1\])$/.test(location.hostnam
 const addressOf = (file) => new URL(file, registration.scope).href;
 const addresses = FILES.map(addressOf);
 
+/** host/modelCache.ts creates this cache when the model is first used. From then on, updates bring their runtime. */
+async function updateModelRuntime() {
+  const name = `replicascope-model ${registration.scope}`;
+  if (!(await caches.has(name))) return;
+  const cache = await caches.open(name);
+  for (const address of MODEL_RUNTIME.map(addressOf)) {
+    if ((await cache.match(address, { ignoreVary: true })) === undefined) await cache.add(address);
+  }
+}
+
 async function keep() {
   const cache = await caches.open(cacheName);
   // The files are fetched one after the other, so that the page that is open comes first.
   for (const address of addresses) {
     await cache.add(new Request(address, isNamedByHash(address) ? {} : { cache: "no-cache" }));
   }
+  // The page works without the model, so a full disk must not hold back the update.
+  await updateModelRuntime().catch(() => undefined);
   for (const client of await clients.matchAll({ includeUncontrolled: true })) {
     if (client.url.startsWith(registration.scope)) client.postMessage(addresses);
   }

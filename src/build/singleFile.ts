@@ -11,10 +11,11 @@ import { type RequiredMatches, replaceRequired } from "./requiredMatches.ts";
 
 const FILE_NAME = "replicascope.html";
 
-/** Readers of Parquet and Arrow files. A short message replaces them, since they are large and rarely used. */
-const READER_REPLACEMENTS = {
+/** The readers of Parquet and Arrow files and the embedding model are large, so a short message replaces them. */
+const REPLACEMENTS = {
   "src/data/readers/parquet.ts": "src/data/readers/notInFile.ts",
   "src/data/readers/arrow.ts": "src/data/readers/notInFile.ts",
+  "src/host/modelLoader.ts": "src/host/modelNotInFile.ts",
 };
 
 const NEW_WORKER = /new Worker\(new URL\("([^"]+)", import\.meta\.url\), \{ type: "module", name(?:: ([^}]+?))? \}\)/g;
@@ -87,6 +88,6 @@ const singleHtmlPlugin = (workerPlugins: Plugin[]): Plugin => ({
 
 /** The Vite plugins that build the page as one HTML file. */
 export function singleFilePlugins(matches: RequiredMatches): Plugin[] {
-  const shared = [inlineWorkersPlugin, replaceModulesPlugin(matches, READER_REPLACEMENTS)];
+  const shared = [inlineWorkersPlugin, replaceModulesPlugin(matches, REPLACEMENTS)];
   return [...shared, singleHtmlPlugin(shared)];
 }

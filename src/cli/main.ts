@@ -17,7 +17,8 @@ const commands: Readonly<Record<string, Command>> = {
     about: "compare settings, or run a built-in experiment, over many seeds",
     run: () => import("./experiment.ts"),
   },
-  search: { about: "find nearest neighbours in a file of vectors", run: () => import("./search.ts") },
+  search: { about: "find nearest neighbours in a file of texts or vectors", run: () => import("./search.ts") },
+  model: { about: "download the model that searches your texts by meaning", run: () => import("./model.ts") },
   check: { about: "check whether a history of operations is linearizable", run: () => import("./check.ts") },
 };
 

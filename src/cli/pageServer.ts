@@ -5,6 +5,7 @@ import { createServer, type Server } from "node:http";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { ClassServer } from "./classroom/classServer.ts";
+import { answerModelRequest } from "./model/modelRequests.ts";
 
 /** Content types of all files of a built page. Browsers refuse scripts and styles without the right type. */
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
@@ -15,6 +16,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   ".md": "text/plain; charset=utf-8",
   ".png": "image/png",
   ".svg": "image/svg+xml",
+  ".wasm": "application/wasm",
   ".webmanifest": "application/manifest+json",
   ".woff2": "font/woff2",
 };
@@ -62,7 +64,7 @@ function computeEtag(file: Uint8Array): string {
   return `W/"${createHash("sha256").update(file).digest("hex").slice(0, 16)}"`;
 }
 
-/** Creates a server for `files` and, optionally, the classroom routes. The caller starts listening. */
+/** Creates a server for `files`, the model and, optionally, the classroom routes. The caller starts listening. */
 export function createPageServer(files: ReadonlyMap<string, Uint8Array>, classServer?: ClassServer): Server {
   const compressed = new Map<string, Uint8Array>();
   const etags = new Map([...files].map(([path, file]) => [path, computeEtag(file)]));
@@ -74,7 +76,7 @@ export function createPageServer(files: ReadonlyMap<string, Uint8Array>, classSe
   const server = createServer((request, response) => {
     const { method, url = "", headers: requestHeaders } = request;
     const [asked = ""] = url.split(/[?#]/, 1);
-    if (classServer?.takes(asked, request, response) === true) return;
+    if (classServer?.takes(asked, request, response) === true || answerModelRequest(request, response)) return;
     const path = PAGES.get(asked) ?? asked;
     const file = files.get(path);
     const location = redirectTypo(asked);

@@ -1,10 +1,12 @@
 /** The parts of the reference pages that are generated from the code. The prose around them is edited by hand. */
+
 import { CHECK_OPTIONS } from "../../src/cli/checkOptions.ts";
 import { DRILL_OPTIONS } from "../../src/cli/drill/drillOptions.ts";
 import { EXPERIMENT_OPTIONS, MERGE_OPTION } from "../../src/cli/experimentOptions.ts";
 import type { Experiment } from "../../src/cli/experiments/experiment.ts";
 import { experiments } from "../../src/cli/experiments/registry.ts";
 import type { CliOptions } from "../../src/cli/help.ts";
+import { MODEL_OPTIONS } from "../../src/cli/modelOptions.ts";
 import { SEARCH_OPTIONS } from "../../src/cli/searchOptions.ts";
 import { SERVE_OPTIONS } from "../../src/cli/serve.ts";
 import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
@@ -33,7 +35,7 @@ function capitalize(text: string): string {
 function describeValue(placeholder: string | undefined): string {
   if (placeholder === undefined) return "switch";
   if (placeholder === "N") return "number";
-  if (/^(FILES?|PATH)$/.test(placeholder)) return "path";
+  if (/^(FILES?|FOLDER|PATH)$/.test(placeholder)) return "path";
   if (/^(DURATION$|TIME$|\d)/.test(placeholder)) return "duration";
   return /^[a-z|]+$/.test(placeholder) ? "choice" : "string";
 }
@@ -108,6 +110,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
       merge: { ...MERGE_OPTION, value: "FILES" },
     }),
     experiments: experiments.map(renderExperiment).join("\n\n"),
+    modelOptions: renderOptions(MODEL_OPTIONS),
     checkOptions: renderOptions(CHECK_OPTIONS),
     searchOptions: renderOptions(SEARCH_OPTIONS),
   },

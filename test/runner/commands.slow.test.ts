@@ -65,11 +65,12 @@ describe.runIf(process.platform !== "win32")(".ci/run", () => {
   const passes = 'echo "5 passed, 0 failed"';
   const fails = 'echo "3 passed, 2 failed"; exit 1';
 
-  function runWithFakeNpm(quick: string, slow: string, args: string[] = []) {
-    const npm = `#!/bin/sh\necho "npm $*"\ncase "$1" in test) ${quick} ;; run) ${slow} ;; esac\n`;
+  function runWithFakeNpm(quick: string, slow: string, args: string[] = [], modelStatus = 0) {
+    const npm = `#!/bin/sh\necho "npm $*"\ncase "$*" in *model) exit ${modelStatus} ;; test*) ${quick} ;; run*) ${slow} ;; esac\n`;
     const PATH = [createScratchFolder({ npm }), process.env.PATH].join(delimiter);
     const { status, stdout } = start(".ci/run", args, { PATH, CHROMIUM_PATH: "unused" });
-    return { status, calls: stdout.match(/^npm .*/gm), lastLine: stdout.trimEnd().split("\n").at(-1) };
+    const note = /SKIPPED|FAILED/.exec(stdout)?.[0];
+    return { status, note, calls: stdout.match(/^npm .*/gm), lastLine: stdout.trimEnd().split("\n").at(-1) };
   }
 
   it.each([
@@ -79,12 +80,22 @@ describe.runIf(process.platform !== "win32")(".ci/run", () => {
     ["a suite gives no verdict", "exit 0", passes, "5 passed, 1 failed", 1],
     ["a suite crashes after its verdict", passes, `${passes}; exit 1`, "10 passed, 1 failed", 1],
   ])("runs each suite once, and adds up the results if %s", (_, quick, slow, lastLine, status) => {
-    const calls = ["npm ci", "npm test", "npm run test:slow"];
+    const calls = ["npm ci", "npm test", "npm run -s model", "npm run test:slow"];
     expect(runWithFakeNpm(quick, slow)).toEqual({ status, calls, lastLine });
   });
 
+  it.each([
+    [3, "SKIPPED", 0],
+    [2, "FAILED", 1],
+    [1, "FAILED", 1],
+  ])("takes the download's exit code %i as %s", (code, note, status) => {
+    const lastLine = `10 passed, ${status} failed`;
+    expect(runWithFakeNpm(passes, passes, [], code)).toMatchObject({ status, note, lastLine });
+    expect(runWithFakeNpm(passes, passes, ["--slow"], code)).toMatchObject({ status, note });
+  });
+
   it("runs only the selection if it has arguments", () => {
-    const calls = ["npm ci", "npm test -- --slow --shard=2/5"];
+    const calls = ["npm ci", "npm run -s model", "npm test -- --slow --shard=2/5"];
     expect(runWithFakeNpm(fails, passes, ["--slow", "--shard=2/5"])).toMatchObject({ status: 1, calls });
   });
 });

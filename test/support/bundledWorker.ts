@@ -18,7 +18,8 @@ export const bundledWorker: Plugin = {
         minify: false,
         target: "es2022",
         lib: { entry: id.replace(/\?.*/, ""), formats: ["es"] },
-        rolldownOptions: { output: { codeSplitting: false } },
+        // A library build would inline the 15 MB of the model's runtime, which only end-to-end tests use.
+        rolldownOptions: { external: [/\/modelRuntime\.ts$/], output: { codeSplitting: false } },
       },
     });
     const [script] = [built].flat().flatMap((result) => ("output" in result ? result.output : []));

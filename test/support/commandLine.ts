@@ -2,7 +2,7 @@
 // longer than most commands do.
 
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -21,8 +21,12 @@ let bundled: Promise<string> | undefined;
 async function bundle(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "replicascope-commands-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  await build({ root, mode: "node", logLevel: "error", build: { outDir: folder, emptyOutDir: true, minify: false } });
-  return join(folder, "main.js");
+  // The command takes the model's runtime from the page's assets.
+  const wasm = "ort-wasm-simd-threaded.wasm";
+  cpSync(join(root, "node_modules/onnxruntime-web/dist", wasm), join(folder, "assets", wasm));
+  const outDir = join(folder, "node");
+  await build({ root, mode: "node", logLevel: "error", build: { outDir, emptyOutDir: true, minify: false } });
+  return join(outDir, "main.js");
 }
 
 /** The path of the bundled CLI. test/runAll.ts supplies an up-to-date build through REPLICASCOPE_COMMAND. */

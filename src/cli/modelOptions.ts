@@ -1,0 +1,40 @@
+/** Reads the command line and the environment of `npm run model`. */
+import { resolve } from "node:path";
+import { MODEL_REPOSITORY } from "../host/modelFiles.ts";
+import { InputError } from "./exit.ts";
+import { invalidFlagError } from "./flags.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "./help.ts";
+import { findModelFolder } from "./model/modelFolder.ts";
+
+const DEFAULT_ENDPOINT = "https://huggingface.co";
+
+export const MODEL_OPTIONS = {
+  dir: {
+    value: "FOLDER",
+    about: "download into this folder",
+    default: "REPLICASCOPE_MODEL_DIR, or your cache folder",
+  },
+} satisfies CliOptions;
+
+export const MODEL_HELP = formatHelpPage({
+  usage: `${formatInvocation("model")} [options]`,
+  about: `Download the embedding model ${MODEL_REPOSITORY} (24 MB), which searches your own texts by meaning. It is made for English. Set HF_ENDPOINT to use a mirror of ${DEFAULT_ENDPOINT}.`,
+  groups: [{ heading: "Options", options: MODEL_OPTIONS }],
+  example: `${formatInvocation("model")} --dir dist/model`,
+  more: `Exit codes
+  0  the model is ready
+  2  invalid input, a wrong file, or a folder that cannot be written
+  3  the hub is unavailable
+
+See docs/reference/cli.md.`,
+});
+
+/** Throws an {@link InputError}. */
+export function readModelOptions(args: readonly string[]): { readonly folder: string; readonly endpoint: string } {
+  const { dir } = readArguments(args, MODEL_OPTIONS).values;
+  if (dir === "") throw invalidFlagError("dir", "must name a folder", dir);
+  const endpoint = (process.env.HF_ENDPOINT || DEFAULT_ENDPOINT).replace(/\/+$/, "");
+  if (!/^https?:\/\/[^@]+$/i.test(endpoint) || !URL.canParse(endpoint))
+    throw new InputError(`HF_ENDPOINT: must be a URL such as ${DEFAULT_ENDPOINT}, without a user name.`);
+  return { folder: dir === undefined ? findModelFolder() : resolve(dir), endpoint };
+}

@@ -1,0 +1,92 @@
+// The `model` command against a hub on this computer, and the vectors of the real model.
+
+import { type ChildProcess, execFile } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { loadEmbedder } from "../../src/cli/embedders.ts";
+import { findModelFolder } from "../../src/cli/model/modelFolder.ts";
+import { digestOfBytes } from "../../src/data/loadedDatasets.ts";
+import { MODEL_FILES, MODEL_REVISION } from "../../src/host/modelFiles.ts";
+import { createScratchFolder } from "../runner/scratchFolder.ts";
+import type { CliResult } from "../support/commandLine.ts";
+import { listenForTest } from "../support/modelFixtures.ts";
+import { MODEL_SKIP_REASON } from "../support/realModel.ts";
+
+function runModel(variables: NodeJS.ProcessEnv, onStart?: (child: ChildProcess) => void): Promise<CliResult> {
+  const env = { ...process.env, ...variables };
+  return new Promise((resolve) => {
+    const child = execFile(process.execPath, ["--import=tsx", "src/cli/model.ts"], { env }, (_, out, err) =>
+      resolve({ code: child.exitCode ?? -1, out, err }),
+    );
+    onStart?.(child);
+  });
+}
+
+it.each([
+  [3, 503],
+  [2, 200],
+])("exits with %i after an empty answer with status %i", async (code, status) => {
+  const HF_ENDPOINT = await listenForTest((_, response) => response.writeHead(status).end());
+  const result = await runModel({ HF_ENDPOINT, REPLICASCOPE_MODEL_DIR: createScratchFolder({}) });
+  expect(result).toEqual({ code, out: "", err: expect.stringMatching(/^Downloading .*\n.*HF_ENDPOINT.*\n$/) });
+});
+
+it.runIf(process.platform !== "win32")("leaves nothing behind after Ctrl+C", async () => {
+  const HF_ENDPOINT = await listenForTest((_, response) => response.write(Buffer.alloc(6_000_000)));
+  const folder = createScratchFolder({});
+  const { code } = await runModel({ HF_ENDPOINT, REPLICASCOPE_MODEL_DIR: folder }, (child) =>
+    child.stderr?.on("data", (text: string) => text.includes("25%") && child.kill("SIGINT")),
+  );
+  expect([code, readdirSync(folder)]).toEqual([130, []]);
+});
+
+it("keeps another model's file in a folder of the user's choice", async () => {
+  const HF_ENDPOINT = await listenForTest((_, response) => response.end());
+  const folder = createScratchFolder({ "tokenizer.json": "mine" });
+  const result = await runModel({ HF_ENDPOINT, REPLICASCOPE_MODEL_DIR: folder });
+  expect(result).toMatchObject({ code: 2, err: expect.stringContaining("choose another folder") });
+  expect(readFileSync(join(folder, "tokenizer.json"), "utf8")).toBe("mine");
+});
+
+describe.skipIf(MODEL_SKIP_REASON)("the real model", () => {
+  const readRealFile = (path = ""): Buffer => readFileSync(join(findModelFolder(), path));
+
+  it("is downloaded once, with its licence, over a damaged copy in the cache", async () => {
+    let requestCount = 0;
+    const HF_ENDPOINT = await listenForTest(({ url = "" }, response) => {
+      requestCount += 1;
+      response.end(readRealFile(url.split(MODEL_REVISION)[1]));
+    });
+    const below = "replicascope/Xenova/all-MiniLM-L6-v2";
+    const cache = createScratchFolder({ [`${below}/tokenizer.json`]: "{" });
+    const variables = { HF_ENDPOINT, XDG_CACHE_HOME: cache, REPLICASCOPE_MODEL_DIR: "" };
+    expect(await runModel(variables)).toMatchObject({ code: 0, err: expect.stringMatching(/incomplete.*100%/s) });
+    expect(await runModel(variables)).toMatchObject({ code: 0, err: "" });
+    expect(requestCount).toBe(2);
+    expect(readFileSync(join(cache, below, "MODEL-LICENSE.txt"), "utf8")).toContain("Apache License");
+  });
+
+  it("has the digests that the page checks", () => {
+    for (const { path, digest } of Object.values(MODEL_FILES)) expect(digestOfBytes(readRealFile(path))).toBe(digest);
+  });
+
+  // Run hashes depend on every bit. A runtime or tokenizer that changes a digest would break shared links.
+  it("gives the recorded vectors", async () => {
+    const embedder = await loadEmbedder("minilm");
+    const digests: string[] = [];
+    for (const text of ["How do I reset my password?", "Crème brûlée, 12 € 東京 🙂", "replica lag ".repeat(300)])
+      digests.push(digestOfBytes(new Uint8Array((await embedder.embed(text)).vector.buffer)));
+    expect(digests).toEqual(["eb5bf677885ed4cd", "01fd4069f58a95c0", "7308d5c54bd4d867"]);
+  });
+
+  it("cuts a text after 256 tokens, of which two mark its ends", async () => {
+    const embedder = await loadEmbedder("minilm");
+    const start = "word ".repeat(253);
+    const { vector, isCut } = await embedder.embed(`${start}cat`);
+    expect(isCut).toBe(false);
+    expect((await embedder.embed(`${start}dog`)).vector).not.toEqual(vector);
+    for (const count of [1, 100_000])
+      expect(await embedder.embed(`${start}cat${" dog".repeat(count)}`)).toEqual({ vector, isCut: true });
+  });
+});
