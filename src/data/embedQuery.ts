@@ -1,13 +1,16 @@
 /** Embeds text that the user types, without loading the catalogue. */
 import type { ShopEmbedding } from "../model/protocol/config/config.ts";
-import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
+import { type DatasetName, findTextEmbedder, isImportedDataset } from "../model/protocol/dataset.ts";
 import { embedColour } from "./colours.ts";
 import type { EmbeddingResult } from "./embedding.ts";
-import { embedWeighted, type WeightedText } from "./lexicalEmbedder.ts";
+import { embedText, embedWeighted, type WeightedText } from "./lexicalEmbedder.ts";
 import { weightedProductTexts } from "./productTexts.ts";
 import { embedSemantic } from "./wordVectors/semanticEmbedder.ts";
 
-/** Imported vectors cannot be searched by text, because the app lacks the model that produced them. */
+const ASYNCHRONOUS_MODEL_MESSAGE =
+  'A run never calls the model, so this action needs a "vector", or "like" for a search. To get the vector, send the request on the page and save the scenario.';
+
+/** For imported vectors whose embedder is unknown. */
 export const NO_EMBEDDING_MODEL_MESSAGE =
   "Text search needs the model that produced these vectors, which is not available here. Search by item instead.";
 
@@ -20,9 +23,13 @@ function embedParts(parts: readonly WeightedText[], embedding: ShopEmbedding | u
   return letters.ok ? { ok: true, vector: Float32Array.of(...letters.vector, ...meaning.vector) } : letters;
 }
 
-/** The embedding of a typed query: words for products, a name or hex value for colours. Loaded vectors have none. */
+/** The embedding of a typed query: words for products and imported texts, a name or hex value for colours. */
 export function embedQuery(dataset: DatasetName, text: string, embedding?: ShopEmbedding): EmbeddingResult {
-  if (isImportedDataset(dataset)) return { ok: false, message: NO_EMBEDDING_MODEL_MESSAGE };
+  if (isImportedDataset(dataset)) {
+    const embedder = findTextEmbedder(dataset);
+    if (embedder === "lexical") return embedText(text);
+    return { ok: false, message: embedder === undefined ? NO_EMBEDDING_MODEL_MESSAGE : ASYNCHRONOUS_MODEL_MESSAGE };
+  }
   switch (dataset) {
     case "products":
       return embedParts([{ text, weight: 1 }], embedding);

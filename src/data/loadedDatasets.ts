@@ -1,7 +1,7 @@
 /** A per-thread registry of vectors that the user imported. A run refers to them only by digest. */
 import { createHash, feedInteger, feedText, feedUint32, type HashText, hashText } from "../base/hash.ts";
 import type { DatasetContent, DatasetItem, DatasetName, ImportedDataset } from "../model/protocol/dataset.ts";
-import { isImportedDataset } from "../model/protocol/dataset.ts";
+import { findTextEmbedder, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { ItemPayload } from "../model/protocol/item.ts";
 import { formatFileSize } from "./fileSize.ts";
 
@@ -90,11 +90,13 @@ function toDataset({ data, ids, texts, vectors }: LoadedTable): DatasetContent {
   };
 }
 
-const datasetsByDigest = new Map<HashText, DatasetContent>();
+const datasetsByDigest = new Map<HashText, { readonly partial: DatasetContent; readonly whole: DatasetContent }>();
 
 /** Makes loaded vectors available in this thread. If they are already here, the existing dataset stays. */
 export function registerLoadedTable(table: LoadedTable): void {
-  if (!datasetsByDigest.has(table.data.digest)) datasetsByDigest.set(table.data.digest, toDataset(table));
+  if (datasetsByDigest.has(table.data.digest)) return;
+  const partial = toDataset(table);
+  datasetsByDigest.set(table.data.digest, { partial, whole: { ...partial, initialCount: table.ids.length } });
 }
 
 /** True when this thread has the dataset. Built-in datasets are always there. */
@@ -102,11 +104,14 @@ export function isDatasetInMemory(name: DatasetName): boolean {
   return !isImportedDataset(name) || datasetsByDigest.has(name.digest);
 }
 
-/** The dataset of loaded vectors; throws {@link MissingDataError} when this thread does not have it. */
+/**
+ * The dataset of loaded vectors; throws {@link MissingDataError} when this thread does not have it. If it can be searched
+ * by text, it starts with all its rows, because users search for texts that they know to be in their file.
+ */
 export function getLoadedDataset(data: ImportedDataset): DatasetContent {
   const content = datasetsByDigest.get(data.digest);
   if (content === undefined) throw new MissingDataError(describeMissingData(data));
-  return content;
+  return findTextEmbedder(data) === undefined ? content.partial : content.whole;
 }
 
 /** The loaded vectors as a new table that can be sent to another thread. */

@@ -1,60 +1,67 @@
-/** The main-thread client for parsing a vector file. Each file gets its own worker, which is terminated to cancel. */
-import {
-  type DataFileResult,
-  type FileReading,
-  type ReadFileInWorker,
-  unreadableFileResult,
-} from "../data/fileReading.ts";
-import type { FileReadRequest, FileReadUpdate } from "./fileReaderService.ts";
+/** The main-thread client of `fileReaderService.ts`. Work is cancelled by terminating its worker. */
+import { proxy } from "comlink";
+import { type ReadFileInWorker, unreadableFileResult } from "../data/fileReading.ts";
+import type { EmbeddingService } from "../data/texts/embeddingService.ts";
+import type { FileReaderApi } from "./fileReaderService.ts";
+import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
 import { launchWorker } from "./workerLauncher.ts";
 
-/** The methods of a worker that reading a file needs; tests replace the worker. */
-type ReadWorker = Pick<Worker, "postMessage" | "terminate"> & Pick<EventTarget, "addEventListener">;
+/** An unused model is unloaded after this time, because it holds hundreds of megabytes. */
+export const MODEL_IDLE_TIMEOUT_MS = 10 * 60_000;
 
-function createWorker(): ReadWorker {
+type Connection = RpcConnection<FileReaderApi>;
+
+/** Errors of the connection begin with `subject`. */
+type Connect = (subject: string) => Connection;
+
+function connectWorker(subject: string): Connection {
   const { port1: localPort, port2: port } = new MessageChannel();
-  const worker = launchWorker("reader", { part: "reader", port }, [port], (message) =>
-    localPort.dispatchEvent(new ErrorEvent("error", { message })),
+  const worker = launchWorker("reader", { part: "reader", port, pageUrl: document.baseURI }, [port], (reason) =>
+    connection.end("broken", reason || "the browser may have run out of memory"),
   );
-  localPort.start();
+  const end = (): void => {
+    worker.terminate();
+    localPort.close();
+  };
+  const connection: Connection = new RpcConnection(subject, localPort, end, { patience: NO_TIMEOUT });
+  return connection;
+}
+
+/** Each file gets its own worker. */
+export function createFileReader(connect: Connect): ReadFileInWorker {
+  return (file, name, choices, onProgress) => {
+    const connection = connect("reading stopped");
+    const cancel = (): void => connection.end("closed", "it was cancelled");
+    const report = proxy((share: number) => (connection.ended === undefined ? onProgress(share) : undefined));
+    const result = connection
+      .call((api) => api.read(file, name, choices, report))
+      .catch((error: unknown) => unreadableFileResult(name, error))
+      .finally(cancel);
+    return { result, cancel };
+  };
+}
+
+/** Imports, queries and writes share one worker, so that the model is in memory only once. */
+export function createEmbeddingService(connect: Connect): EmbeddingService {
+  let connection: Connection | undefined;
+  let idleTimer: ReturnType<typeof setTimeout> | undefined;
+  const cancel = (): void => connection?.end("closed", "it was cancelled.");
+  const call = <Result>(ask: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
+    clearTimeout(idleTimer);
+    if (connection === undefined || connection.ended !== undefined) connection = connect("Embedding stopped");
+    return connection.call(ask).finally(() => {
+      clearTimeout(idleTimer);
+      if (connection?.inFlight === 0) idleTimer = setTimeout(cancel, MODEL_IDLE_TIMEOUT_MS);
+    });
+  };
   return {
-    postMessage: (request: FileReadRequest) => localPort.postMessage(request),
-    addEventListener: localPort.addEventListener.bind(localPort),
-    terminate: () => {
-      worker.terminate();
-      localPort.close();
-    },
+    findModelProblem: () => call((api) => api.findModelProblem()),
+    embedFile: (file, embedder, onProgress) => call((api) => api.embedFile(file, embedder, proxy(onProgress))),
+    embedWithModel: (text) => call((api) => api.embedWithModel(text)),
+    recognize: (samples, onProgress) => call((api) => api.recognize(samples, proxy(onProgress))),
+    cancel,
   };
 }
 
-export function createFileReader(make: () => ReadWorker): ReadFileInWorker {
-  return (file, name, choices, onProgress): FileReading => {
-    const worker = make();
-    let settle: (result: DataFileResult) => void = () => undefined;
-    const result = new Promise<DataFileResult>((resolve) => {
-      settle = (found) => {
-        worker.terminate();
-        resolve(found);
-      };
-    });
-    worker.addEventListener("message", (event) => {
-      const update: FileReadUpdate | undefined = event instanceof MessageEvent ? event.data : undefined;
-      if (update?.kind === "progress") onProgress(update.share);
-      else if (update !== undefined) settle(update.result);
-    });
-    worker.addEventListener("error", (event) => {
-      const said = "message" in event && typeof event.message === "string" ? event.message : "";
-      settle(
-        unreadableFileResult(name, said || "the browser stopped reading it, possibly because it ran out of memory"),
-      );
-    });
-    worker.addEventListener("messageerror", () =>
-      settle(unreadableFileResult(name, "its contents could not be passed to the page")),
-    );
-    const request: FileReadRequest = { file, name, choices };
-    worker.postMessage(request);
-    return { result, cancel: () => settle({ ok: false, problem: { message: "Reading was cancelled." } }) };
-  };
-}
-
-export const readFileInWorker: ReadFileInWorker = createFileReader(createWorker);
+export const readFileInWorker: ReadFileInWorker = createFileReader(connectWorker);
+export const embeddingService: EmbeddingService = createEmbeddingService(connectWorker);

@@ -1,43 +1,45 @@
-/** The worker that parses a user's vector file. */
-import { readDataFile } from "../data/dataFile.ts";
-import { type DataFileOptions, type DataFileResult, unreadableFileResult } from "../data/fileReading.ts";
-
-export interface FileReadRequest {
-  readonly file: Blob;
-  readonly name: string;
-  readonly choices: DataFileOptions;
-}
-
-/** The worker sends progress updates from 0 to 1, followed by one result. */
-export type FileReadUpdate =
-  | { readonly kind: "progress"; readonly share: number }
-  | { readonly kind: "result"; readonly result: DataFileResult };
+/** The worker that parses a user's file and embeds texts. */
+import { expose, transfer } from "comlink";
+import type { DataFileOptions, ImportResult } from "../data/fileReading.ts";
+import { readImportFile } from "../data/importFile.ts";
+import type { EmbeddingApi } from "../data/texts/embeddingService.ts";
+import { createEmbeddingApi } from "./embeddingApi.ts";
+import { findModelProblem, loadMiniLm } from "./modelLoader.ts";
 
 /** Some browsers cannot allocate a larger ArrayBuffer. */
-export const MAX_VECTOR_FILE_BYTES = 2_000_000_000;
+const MAX_FILE_BYTES = 2_000_000_000;
 
-/** Waits for a file at `port` and reads it. Returns a function that stops waiting. */
-export function serveFileReader(port: MessagePort): () => void {
-  const onRequest = ({ data }: MessageEvent<FileReadRequest>) =>
-    void handleFileRead(data, (update, transferables) => port.postMessage(update, [...transferables]));
-  port.addEventListener("message", onRequest, { once: true });
-  port.start();
-  return () => port.close();
+export interface FileReaderStart {
+  readonly port: MessagePort;
+  /** The model lies beside the page. */
+  readonly pageUrl: string;
 }
 
-/** Parses the file and reports progress and the result through `post`. */
-export async function handleFileRead(
-  { file, name, choices }: FileReadRequest,
-  post: (update: FileReadUpdate, transferables: readonly ArrayBuffer[]) => void,
-): Promise<void> {
-  const onProgress = (share: number) => post({ kind: "progress", share }, []);
-  let result: DataFileResult;
-  try {
-    if (file.size > MAX_VECTOR_FILE_BYTES)
-      throw new Error(`it is larger than ${MAX_VECTOR_FILE_BYTES / 1_000_000_000} GB`);
-    result = await readDataFile(name, new Uint8Array(await file.arrayBuffer()), { ...choices, onProgress });
-  } catch (error) {
-    result = unreadableFileResult(name, error);
-  }
-  post({ kind: "result", result }, result.ok ? [result.table.vectors.buffer] : []);
+export interface FileReaderApi extends EmbeddingApi {
+  read(file: Blob, name: string, choices: DataFileOptions, onProgress: (share: number) => void): Promise<ImportResult>;
+}
+
+export function createFileReaderApi(pageUrl: string): FileReaderApi {
+  const embedding = createEmbeddingApi({
+    findProblem: () => findModelProblem(pageUrl),
+    load: (onProgress) => loadMiniLm(pageUrl, onProgress),
+  });
+  return {
+    ...embedding,
+    embedFile: async (...request) => {
+      const embedded = await embedding.embedFile(...request);
+      return transfer(embedded, [embedded.table.vectors.buffer]);
+    },
+    read: async (file, name, choices, onProgress) => {
+      if (file.size > MAX_FILE_BYTES) throw new Error(`it is larger than ${MAX_FILE_BYTES / 1_000_000_000} GB`);
+      const result = await readImportFile(name, new Uint8Array(await file.arrayBuffer()), { ...choices, onProgress });
+      return transfer(result, "table" in result ? [result.table.vectors.buffer] : []);
+    },
+  };
+}
+
+/** Exposes the API on `port`. Returns a function that closes the port. */
+export function serveFileReader({ port, pageUrl }: FileReaderStart): () => void {
+  expose(createFileReaderApi(pageUrl), port);
+  return () => port.close();
 }

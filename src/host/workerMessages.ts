@@ -1,5 +1,6 @@
 /** Control messages between the main thread and its workers. Once started, a task communicates over its own ports. */
 import type { CompareStart } from "./compareService.ts";
+import type { FileReaderStart } from "./fileReaderService.ts";
 import type { PlanStart } from "./planService.ts";
 import type { SimulationStart } from "./simulationService.ts";
 
@@ -9,7 +10,7 @@ export type WorkerTask =
   | { readonly part: "loop"; readonly order: SimulationStart }
   | { readonly part: "comparison"; readonly start: CompareStart }
   | { readonly part: "plan"; readonly start: PlanStart }
-  | { readonly part: "reader"; readonly port: MessagePort };
+  | ({ readonly part: "reader" } & FileReaderStart);
 
 /** A message from the page to a worker. */
 export type WorkerMessage =

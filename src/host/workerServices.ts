@@ -1,7 +1,7 @@
 /** The clients of the workers that compare runs, plan lessons, run drills and read files. They load with the full UI. */
 import { openComparison } from "./compareClient.ts";
 import { openTrialPool } from "./drillClient.ts";
-import { readFileInWorker } from "./fileReaderClient.ts";
+import { embeddingService, readFileInWorker } from "./fileReaderClient.ts";
 import {
   judgePuzzleInWorker,
   measureExercisesInWorker,
@@ -19,4 +19,5 @@ export const workerServices = {
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
   readFileInWorker,
+  embeddingService,
 };

@@ -21,7 +21,7 @@ async function openMap(page: Page, address: string): Promise<void> {
   await page.waitForSelector(LEADER_SELECTOR);
   await page.getByRole("button", { name: "Menu", exact: true }).click();
   await page.getByRole("menuitem", { name: "Data" }).click();
-  await page.getByRole("menuitem", { name: "Import vectors…" }).click();
+  await page.getByRole("menuitem", { name: "Import vectors or texts…" }).click();
   const buffer = Buffer.from(sampleNumpyFile(ROWS, DIMENSION));
   const file = { name: "points.npy", mimeType: "application/octet-stream", buffer };
   await page.getByLabel(/^Choose (a|another) file/).setInputFiles(file);

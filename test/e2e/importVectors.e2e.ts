@@ -39,8 +39,8 @@ const numpy = {
 };
 
 async function openDialog(page: Page): Promise<Locator> {
-  await chooseFromMainMenu(page, "Data", "Import vectors…");
-  const dialog = page.getByRole("dialog", { name: "Import vectors" });
+  await chooseFromMainMenu(page, "Data", "Import vectors or texts…");
+  const dialog = page.getByRole("dialog", { name: "Import vectors or texts" });
   await expect(dialog).toBeVisible();
   return dialog;
 }
@@ -166,7 +166,7 @@ test("a file can be dropped on the page or named in the URL", { tag: "@long" }, 
     route.fulfill({ body: jsonLines.buffer, contentType: "text/plain" }),
   );
   await page.goto("./?show=all&data=files/items.jsonl");
-  const dialog = page.getByRole("dialog", { name: "Import vectors" });
+  const dialog = page.getByRole("dialog", { name: "Import vectors or texts" });
   await expect(dialog.getByText("items.jsonl, 9.6 kB")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);

@@ -40,8 +40,8 @@ test("the Search panel leads to two searches side by side, which the keyboard op
 
 test("two searches can be compared on imported vectors", { tag: "@long" }, async ({ page }) => {
   await openWeakIndex(page);
-  await chooseFromMainMenu(page, "Data", "Import vectors…");
-  const dialog = page.getByRole("dialog", { name: "Import vectors" });
+  await chooseFromMainMenu(page, "Data", "Import vectors or texts…");
+  const dialog = page.getByRole("dialog", { name: "Import vectors or texts" });
   const file = {
     name: "vectors.npy",
     mimeType: "application/octet-stream",

@@ -1,63 +1,59 @@
 // Tests the file reader's client and service together, in one thread.
-import { describe, expect, it } from "vitest";
-import { createFileReader } from "../../src/host/fileReaderClient.ts";
-import type { FileReadRequest, FileReadUpdate } from "../../src/host/fileReaderService.ts";
-import { handleFileRead } from "../../src/host/fileReaderService.ts";
+import { expose } from "comlink";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { createEmbeddingApi, trackProgress } from "../../src/host/embeddingApi.ts";
+import { createEmbeddingService, createFileReader, MODEL_IDLE_TIMEOUT_MS } from "../../src/host/fileReaderClient.ts";
+import { createFileReaderApi, type FileReaderApi } from "../../src/host/fileReaderService.ts";
+import { NO_TIMEOUT, RpcConnection } from "../../src/host/rpcConnection.ts";
+import { standInModel } from "../support/sampleTexts.ts";
 import { sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 
-/** Clones its messages as a real worker would. */
-class FakeWorker extends EventTarget {
-  readonly #serves: boolean;
-  isTerminated = false;
+const service = createFileReaderApi("http://localhost/");
+const never = () => new Promise<never>(() => undefined);
 
-  /** If `serves` is false, the worker never answers. */
-  constructor(serves: boolean) {
-    super();
-    this.#serves = serves;
-  }
-
-  postMessage(order: FileReadRequest): void {
-    if (!this.#serves) return;
-    void handleFileRead(order, (data, transfer) => this.say(structuredClone(data, { transfer: [...transfer] })));
-  }
-
-  say(data: FileReadUpdate): void {
-    if (!this.isTerminated) this.dispatchEvent(new MessageEvent("message", { data }));
-  }
-
-  fail(kind: "error" | "messageerror", message: string): void {
-    this.dispatchEvent(Object.assign(new Event(kind), { message }));
-  }
-
-  terminate(): void {
-    this.isTerminated = true;
-  }
+/** Serves `api` over a real channel, which clones messages as a worker would. */
+function createWorkers(api: Partial<FileReaderApi>) {
+  const workers: { connection: RpcConnection<FileReaderApi>; port: MessagePort }[] = [];
+  const connect = (subject: string) => {
+    const { port1: port, port2 } = new MessageChannel();
+    expose(api, port2);
+    onTestFinished(() => port.close());
+    const connection = new RpcConnection<FileReaderApi>(subject, port, () => port.close(), { patience: NO_TIMEOUT });
+    workers.push({ connection, port });
+    return connection;
+  };
+  return { workers, connect };
 }
 
-function read(content: string | Uint8Array<ArrayBuffer>, name: string, choices = {}, serves = true) {
-  const worker = new FakeWorker(serves);
+function read(content: string | Uint8Array<ArrayBuffer>, name: string, choices = {}, serve = service.read) {
+  const { workers, connect } = createWorkers({ read: serve });
   const shares: number[] = [];
-  const reading = createFileReader(() => worker)(new Blob([content]), name, choices, (share) => shares.push(share));
-  return { worker, shares, reading };
+  const reading = createFileReader(connect)(new Blob([content]), name, choices, (share) => shares.push(share));
+  return { worker: workers[0], shares, reading };
 }
 
 describe("reading a file in a worker", () => {
   it("reports progress, returns the table and terminates the worker", async () => {
-    const { worker, shares, reading } = read(sampleJsonLines(2_200), "items.jsonl");
+    const { worker, shares, reading } = read(sampleJsonLines(2_200), "items.jsonl", {}, async (...request) => {
+      const found = await service.read(...request);
+      // Progress has its own channel, and the result must not overtake it here.
+      await request[3](1);
+      return found;
+    });
     const result = await reading.result;
-    if (!result.ok) throw new Error(result.problem.message);
+    if (!("table" in result)) throw new Error(JSON.stringify(result));
     expect(result.table.data).toMatchObject({ file: "items.jsonl", rows: 2_200, dimension: 6 });
     expect(result.norms).toHaveLength(2_200);
-    expect(shares.length).toBeGreaterThan(2);
+    expect(shares.length).toBeGreaterThan(3);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-    expect(worker.isTerminated).toBe(true);
+    expect(worker?.connection.ended).toBeDefined();
   });
 
   it("uses and records the columns that the user chose", async () => {
     const table = "key,title,x,y\n7,seven,1,2\n8,eight,3,4\n";
     const { reading } = read(table, "items.csv", { idColumn: "title", vectorColumns: "x-y" });
     const result = await reading.result;
-    if (!result.ok) throw new Error(result.problem.message);
+    if (!("table" in result)) throw new Error(JSON.stringify(result));
     expect(result.table.ids).toEqual(["seven", "eight"]);
     expect(result.table.data).toMatchObject({ idColumn: "title", vectorColumns: "x-y" });
   });
@@ -70,35 +66,79 @@ describe("reading a file in a worker", () => {
   });
 
   it("stops immediately when cancelled and ignores later messages", async () => {
-    const { worker, shares, reading } = read("", "items.parquet", {}, false);
-    worker.say({ kind: "progress", share: 0.25 });
+    let report = (_share: number): unknown => undefined;
+    const { worker, shares, reading } = read("", "items.parquet", {}, (_file, _name, _choices, onProgress) => {
+      report = onProgress;
+      report(0.25);
+      return never();
+    });
+    await expect.poll(() => shares).toEqual([0.25]);
     reading.cancel();
-    expect(worker.isTerminated).toBe(true);
-    worker.say({ kind: "progress", share: 0.5 });
-    expect(await reading.result).toEqual({ ok: false, problem: { message: "Reading was cancelled." } });
+    expect(worker?.connection.ended).toBeDefined();
+    await report(0.5);
+    expect(await reading.result).toEqual({ ok: false, problem: { message: expect.stringContaining("cancelled") } });
     expect(shares).toEqual([0.25]);
   });
 
   it("reports worker failures", async () => {
-    const broken = read("", "items.parquet", {}, false);
-    broken.worker.fail("error", "out of memory");
+    const broken = read("", "items.parquet", {}, never);
+    broken.worker?.connection.end("broken", "out of memory");
     expect(await broken.reading.result).toMatchObject({
-      problem: { message: "items.parquet cannot be read: out of memory" },
+      problem: { message: "items.parquet cannot be read: reading stopped: out of memory" },
     });
-    const mute = read("", "items.parquet", {}, false);
-    mute.worker.fail("messageerror", "");
+    const mute = read("", "items.parquet", {}, never);
+    mute.worker?.port.dispatchEvent(new Event("messageerror"));
     expect(await mute.reading.result).toMatchObject({
-      problem: { message: expect.stringContaining("could not be passed to the page") },
+      problem: { message: expect.stringContaining("a message could not be read") },
     });
-    expect(broken.worker.isTerminated && mute.worker.isTerminated).toBe(true);
+    expect(mute.worker?.connection.ended).toBeDefined();
   });
 
   it("explains why a file is no longer readable", async () => {
     const gone = Object.assign(new Blob(["x"]), { arrayBuffer: () => Promise.reject(new Error("the file was moved")) });
-    const news: FileReadUpdate[] = [];
-    await handleFileRead({ file: gone, name: "items.csv", choices: {} }, (one) => news.push(one));
-    expect(news).toEqual([
-      { kind: "result", result: { ok: false, problem: { message: "items.csv cannot be read: the file was moved" } } },
-    ]);
+    const { reading } = read("", "items.csv", {}, (_file, ...rest) => service.read(gone, ...rest));
+    expect(await reading.result).toEqual({
+      ok: false,
+      problem: { message: "items.csv cannot be read: the file was moved" },
+    });
+  });
+});
+
+describe("embedding in a worker", () => {
+  it("loads the model once, and again only after a failure", async () => {
+    const load = vi.fn().mockRejectedValueOnce(new Error("The download failed.")).mockResolvedValue(standInModel);
+    const api = createEmbeddingApi({ findProblem: async () => undefined, load });
+    await api.findModelProblem();
+    expect(load).not.toHaveBeenCalled();
+    const outcomes = await Promise.allSettled(["one", "two", "three"].map(api.embedWithModel));
+    expect(outcomes.map(({ status }) => status)).toEqual(["rejected", "fulfilled", "fulfilled"]);
+    expect(load).toHaveBeenCalledTimes(2);
+  });
+
+  it("shares one worker until it is cancelled or has been idle", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { workers, connect } = createWorkers({ embedWithModel: never, findModelProblem: async () => undefined });
+    const embedding = createEmbeddingService(connect);
+    const pending = embedding.embedWithModel("a long job");
+    await embedding.findModelProblem();
+    vi.advanceTimersByTime(MODEL_IDLE_TIMEOUT_MS);
+    expect(workers.map(({ connection }) => connection.ended)).toEqual([undefined]);
+    embedding.cancel();
+    await expect(pending).rejects.toThrow("cancelled");
+    await embedding.findModelProblem();
+    vi.advanceTimersByTime(MODEL_IDLE_TIMEOUT_MS);
+    expect(workers.map(({ connection }) => connection.ended?.end)).toEqual(["closed", "closed"]);
+  });
+
+  it("estimates the time left without counting the loading and the first text", () => {
+    const report = vi.fn();
+    let nowMs = 0;
+    const onDone = trackProgress(101, report, () => nowMs);
+    nowMs = 5_000;
+    for (let done = 1; done <= 21; done += 1, nowMs += 100) onDone(done);
+    expect(report).toHaveBeenNthCalledWith(1, { step: "texts", share: 1 / 101, secondsLeft: undefined });
+    expect(report).toHaveBeenLastCalledWith({ step: "texts", share: 21 / 101, secondsLeft: 8 });
+    expect(report).toHaveBeenCalledTimes(11);
   });
 });

@@ -15,6 +15,7 @@ import type { MeasureCapacities } from "../../src/model/protocol/shards/sharding
 import { evaluatePuzzle } from "../../src/model/report/puzzleOutcome.ts";
 import { measureCapacity } from "../../src/model/shards/measureCapacity.ts";
 import { readFileInline } from "./readFileInline.ts";
+import { createInlineEmbedding } from "./sampleTexts.ts";
 
 export const planInline: PlanScenes = async (inputs, scenes, until) =>
   planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
@@ -74,4 +75,5 @@ export const inlineServices = {
   measureExercises: measureExercisesInline,
   judgePuzzle: judgePuzzleInline,
   readFileInWorker: readFileInline,
+  embeddingService: createInlineEmbedding(),
 };

@@ -1,16 +1,17 @@
-// Reads a vector file with the real parsers, asynchronously but without a worker.
-import { readDataFile } from "../../src/data/dataFile.ts";
-import { type DataFileResult, type ReadFileInWorker, unreadableFileResult } from "../../src/data/fileReading.ts";
+// Reads a file with the real parsers, asynchronously but without a worker.
+
+import { type ImportResult, type ReadFileInWorker, unreadableFileResult } from "../../src/data/fileReading.ts";
+import { readImportFile } from "../../src/data/importFile.ts";
 
 export const readFileInline: ReadFileInWorker = (file, name, choices, onProgress) => {
   let cancel: () => void = () => undefined;
-  const cancelled = new Promise<DataFileResult>((resolve) => {
+  const cancelled = new Promise<ImportResult>((resolve) => {
     cancel = () => resolve({ ok: false, problem: { message: "Reading was cancelled." } });
   });
-  const read = async (): Promise<DataFileResult> => {
+  const read = async (): Promise<ImportResult> => {
     try {
       const bytes = new Uint8Array(await file.arrayBuffer());
-      return await readDataFile(name, bytes, { ...choices, onProgress });
+      return await readImportFile(name, bytes, { ...choices, onProgress });
     } catch (error) {
       return unreadableFileResult(name, error);
     }

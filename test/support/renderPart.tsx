@@ -47,6 +47,13 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
     measureExercises: options.measureExercises ?? refuseService,
     judgePuzzle: options.judgePuzzle ?? refuseService,
     readFileInWorker: options.readFileInWorker ?? refuseService,
+    embeddingService: options.embeddingService ?? {
+      findModelProblem: refuseService,
+      embedFile: refuseService,
+      embedWithModel: refuseService,
+      recognize: refuseService,
+      cancel: refuseService,
+    },
   };
   const collector = new FrameCollector();
   const apply = createFrameApplier(services.store);

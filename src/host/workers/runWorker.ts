@@ -26,7 +26,7 @@ async function serve(order: WorkerTask): Promise<() => void> {
     case "plan":
       return (await plan()).servePlanning(order.start);
     case "reader":
-      return (await reader()).serveFileReader(order.port);
+      return (await reader()).serveFileReader(order);
   }
 }
 

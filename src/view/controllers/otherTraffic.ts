@@ -6,7 +6,7 @@ import type { AppServices } from "./services.ts";
 
 type Rates = Readonly<Record<RateName, number>>;
 
-const NO_TRAFFIC: Rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
+export const NO_TRAFFIC: Rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
 
 export function hasTraffic({ writesPerSecond, readsPerSecond, searchesPerSecond }: Rates): boolean {
   return writesPerSecond + readsPerSecond + searchesPerSecond > 0;

@@ -1,5 +1,6 @@
 /** Opens the search panel, sets the query and sends searches. */
 
+import { deepEqual } from "../../base/equality.ts";
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../data/loadedDatasets.ts";
@@ -19,7 +20,14 @@ import { INITIAL_SEARCH, type SearchState } from "../store/search/searchState.ts
 import type { SearchQuery } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { notifyOnError } from "./notifyOnError.ts";
-import { createVectorQuery, embedTextQuery, getExampleQueries } from "./searchQueries.ts";
+import {
+  createVectorQuery,
+  embedImportedText,
+  embedTextQuery,
+  getExampleQueries,
+  selectDataset,
+  toTextQuery,
+} from "./searchQueries.ts";
 import type { AppServices } from "./services.ts";
 import { tryCommand } from "./tryCommand.ts";
 
@@ -82,13 +90,33 @@ export function setQuery({ store }: Services, query: SearchQuery): void {
   store.setState(({ comparison, search }) => ({
     query,
     comparison: query.vector === undefined ? undefined : comparison,
-    search: { ...search, sent: undefined, page: search.page === "item" ? "results" : search.page },
+    search: {
+      ...search,
+      pendingText: query.isExample ? search.pendingText : undefined,
+      sent: undefined,
+      page: search.page === "item" ? "results" : search.page,
+    },
   }));
 }
 
-export async function setTextQuery(services: Services, text: string): Promise<void> {
-  const { config } = services.store.getState();
-  if (config !== undefined) await embedTextQuery(config.workload, text, (query) => setQuery(services, query));
+/** Embedding can take seconds. The result is dropped if the user has moved on to another query or dataset. */
+export async function setTextQuery(
+  services: Pick<AppServices, "store" | "embeddingService">,
+  text: string,
+): Promise<void> {
+  const { store } = services;
+  const workload = store.getState().config?.workload;
+  if (workload === undefined) return;
+  const { dataset } = workload;
+  updateSearch(services, { pendingText: text });
+  const finish = (query: SearchQuery): void => {
+    const state = store.getState();
+    if (state.search.pendingText !== text) return;
+    if (deepEqual(selectDataset(state), dataset)) setQuery(services, query);
+    else updateSearch(services, { pendingText: undefined });
+  };
+  if (!isImportedDataset(dataset) || text.trim() === "") await embedTextQuery(workload, text, finish);
+  else finish(toTextQuery(text, await embedImportedText(services, dataset, text)));
 }
 
 /**

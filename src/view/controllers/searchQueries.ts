@@ -1,13 +1,23 @@
 /** Builds search queries from text, a colour or an existing item. */
 
+import { errorMessage } from "../../base/formatText.ts";
+import type { EmbeddingResult } from "../../data/embedding.ts";
 import { embedQuery } from "../../data/embedQuery.ts";
+import { EMPTY_TEXT_ERROR } from "../../data/lexicalEmbedder.ts";
 import { SUGGESTED_QUERIES } from "../../data/suggestedQueries.ts";
+import { hasWords } from "../../data/texts/textEmbedder.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { WorkloadConfig } from "../../model/protocol/config/config.ts";
-import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../model/protocol/dataset.ts";
+import {
+  type BuiltInDataset,
+  type DatasetName,
+  findTextEmbedder,
+  isImportedDataset,
+} from "../../model/protocol/dataset.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import type { AppServices } from "./services.ts";
 
 const similarities: Record<BuiltInDataset, string> = {
   products: "lexical similarity",
@@ -17,10 +27,17 @@ const similarities: Record<BuiltInDataset, string> = {
 /** The measure of similarity in this run, in words: "lexical similarity". */
 export function describeSimilarityMetric({ dataset, embedding }: EmbeddingSettings): string {
   if (dataset === "products" && embedding === "meaning") return "similar meaning";
+  const embedder = findTextEmbedder(dataset);
+  if (embedder !== undefined) return embedder === "minilm" ? "similar meaning" : similarities.products;
   return isImportedDataset(dataset) ? `cosine similarity of the vectors in ${dataset.file}` : similarities[dataset];
 }
 
-/** Imported data sets have no example queries, because text cannot be embedded in their vector space. */
+/** True for imported vectors in whose space no text can be embedded. */
+export function isSearchedByItem(state: Pick<ViewState, "config">): boolean {
+  const dataset = selectDataset(state);
+  return isImportedDataset(dataset) && findTextEmbedder(dataset) === undefined;
+}
+
 export function getExampleQueries(dataset: DatasetName): readonly string[] {
   return isImportedDataset(dataset) ? [] : SUGGESTED_QUERIES[dataset];
 }
@@ -45,8 +62,25 @@ export function selectDataset({ config }: Pick<ViewState, "config">): DatasetNam
 
 /** If the text cannot be embedded, the query's `problem` field says why. */
 export function createTextQuery({ dataset, embedding }: EmbeddingSettings, text: string): SearchQuery {
-  if (text.trim() === "") return { ...EMPTY_QUERY, text };
-  const embedded = embedQuery(dataset, text, embedding);
+  return text.trim() === "" ? { ...EMPTY_QUERY, text } : toTextQuery(text, embedQuery(dataset, text, embedding));
+}
+
+/** Embeds a query or an item's text for an imported dataset, in the worker if that needs the model. */
+export async function embedImportedText(
+  { embeddingService }: Pick<AppServices, "embeddingService">,
+  dataset: DatasetName,
+  text: string,
+): Promise<EmbeddingResult & { readonly isCut?: boolean }> {
+  if (findTextEmbedder(dataset) !== "minilm") return embedQuery(dataset, text);
+  if (!hasWords(text)) return EMPTY_TEXT_ERROR;
+  try {
+    return { ok: true, ...(await embeddingService.embedWithModel(text)) };
+  } catch (error) {
+    return { ok: false, message: errorMessage(error) };
+  }
+}
+
+export function toTextQuery(text: string, embedded: EmbeddingResult): SearchQuery {
   const query = { text, label: text.trim(), itemId: undefined };
   return embedded.ok
     ? { ...query, vector: embedded.vector, problem: undefined }

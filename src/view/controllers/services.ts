@@ -2,6 +2,7 @@
 
 import type { OpenTrialPool } from "../../data/drill/drillTypes.ts";
 import type { ReadFileInWorker } from "../../data/fileReading.ts";
+import type { EmbeddingService } from "../../data/texts/embeddingService.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../model/protocol/lessons/classExercise.ts";
 import type { PlanMany, PlanScenes } from "../../model/protocol/lessons/lessonScenes.ts";
@@ -25,4 +26,5 @@ export interface AppServices {
   readonly judgePuzzle: JudgePuzzle;
   /** Parses a user's file in a worker. */
   readonly readFileInWorker: ReadFileInWorker;
+  readonly embeddingService: EmbeddingService;
 }

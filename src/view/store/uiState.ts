@@ -85,6 +85,8 @@ interface ViolationView {
 
 /** A request to open a vector file as a dataset. */
 export interface VectorImportRequest {
+  /** A loaded dataset whose texts are to be embedded with the model. */
+  readonly textsOf?: ImportedDataset;
   /** The file that was dropped or chosen, or its address on this site. */
   readonly from?: File | string;
   /** The vectors that a run needs before it can be opened. */

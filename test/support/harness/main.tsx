@@ -7,7 +7,7 @@ import { createRoot } from "react-dom/client";
 import { present } from "../../../src/base/assert.ts";
 import { openComparison } from "../../../src/host/compareClient.ts";
 import { openTrialPool } from "../../../src/host/drillClient.ts";
-import { readFileInWorker } from "../../../src/host/fileReaderClient.ts";
+import { embeddingService, readFileInWorker } from "../../../src/host/fileReaderClient.ts";
 import {
   judgePuzzleInWorker,
   measureExercisesInWorker,
@@ -43,6 +43,7 @@ const services = {
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
   readFileInWorker,
+  embeddingService,
 };
 services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
 if (query.get("show") === "all") services.store.setState({ showsMarks: true, footOpen: true });

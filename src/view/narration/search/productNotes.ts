@@ -23,8 +23,15 @@ export function formatProductValue(payload: ItemPayload): string {
   }
 }
 
+/** The lines of an imported text that follow its name, such as the answer to a question. */
+export function formatTextBody(payload: ItemPayload): string {
+  return payload.kind === "row" ? (/[\r\n]\s*(.{1,400})/su.exec(payload.text.trim())?.[1] ?? "") : "";
+}
+
 function describeStaleProduct({ item, now }: MarkedResult): Note {
   if (now === undefined) return { words: "stale" };
+  if (now.kind === "row" && item.payload.kind === "row")
+    return { words: now.text === item.payload.text ? "stale version" : "stale text" };
   const [before, after] = [formatProductValue(item.payload), formatProductValue(now)];
   if (after !== before && after !== "") return { words: now.kind === "product" ? "now costs" : "is now", value: after };
   return now.name === item.payload.name ? { words: "stale description" } : { words: "renamed to", value: now.name };

@@ -20,6 +20,8 @@ export interface SentSearchState {
 }
 
 export interface SearchState {
+  /** The text that becomes the query once it has been embedded. */
+  readonly pendingText?: string | undefined;
   readonly page: "results" | "options" | "item";
   /** The searching client. Defaults to the first one. */
   readonly clientId?: ClientId | undefined;

@@ -305,7 +305,7 @@ describe("a control that cannot work", () => {
     expect(control).toBeDisabled();
     expect(control.closest("fieldset")).toHaveAccessibleDescription(expect.stringContaining(FEATURES.regions.sharded));
     expect(screen.getByRole("combobox", { name: "Dataset" })).toBeEnabled();
-    expect(screen.getByRole("button", { name: "Import vectors…" })).toBeEnabled();
+    expect(screen.getByRole("button", { name: "Import vectors or texts…" })).toBeEnabled();
   });
 
   it("is disabled in the menu and says why", async () => {

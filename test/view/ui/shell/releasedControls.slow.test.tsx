@@ -64,7 +64,7 @@ const REVEALED_CONTROLS = [
 /** The released menu entries. */
 const MENU = {
   Cluster: ["Add a replica", "Rolling restart", "Equivalent database settings…"],
-  Data: ["Search products", "Compare replicas’ results", "Import vectors…"],
+  Data: ["Search products", "Compare replicas’ results", "Import vectors or texts…"],
   Faults: ["Kill the leader", "Partition", "Heal", "Inject random"],
   Run: [
     ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…"],

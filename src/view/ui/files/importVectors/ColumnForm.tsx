@@ -1,7 +1,8 @@
-/** The import step that asks for a file's vector and id columns, and for a text file's separator and encoding. */
+/** The import step that asks for a file's columns, and for a text file's separator and encoding. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import type { DataFileOptions } from "../../../../data/fileReading.ts";
 import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
-import { choicesIn, type FileChoices } from "../../../../model/protocol/dataset.ts";
+import { choicesIn } from "../../../../model/protocol/dataset.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";
@@ -18,6 +19,11 @@ const SEPARATORS = [
   { value: " ", label: "spaces" },
   { value: "|", label: "bars" },
 ];
+const CONTENTS = [
+  { value: "", label: "auto-detect" },
+  { value: "vectors", label: "read them from the file" },
+  { value: "texts", label: "embed the file’s texts" },
+] as const;
 const ENCODINGS = [
   { value: "", label: "UTF-8, or by byte order mark" },
   { value: "windows-1252", label: "Western European (Windows-1252)" },
@@ -31,7 +37,10 @@ const ENCODINGS = [
 
 /** Replaces command-line option names in an error message with this form's field labels. */
 function replaceCliOptions(message: string): string {
-  return message.replaceAll("--vector-columns", "Vectors:").replaceAll("--id-column", "Ids:");
+  return message
+    .replaceAll("--vector-columns", "Vectors:")
+    .replaceAll("--text-column", "Texts:")
+    .replaceAll("--id-column", "Ids:");
 }
 
 interface ColumnFormProps {
@@ -40,9 +49,9 @@ interface ColumnFormProps {
   readonly file: string;
   /** Names of the file's columns; empty if the problem is the file's encoding. */
   readonly columns: readonly string[];
-  readonly choices: FileChoices;
+  readonly choices: DataFileOptions;
   readonly backLabel: string;
-  readonly onRead: (choices: FileChoices) => void;
+  readonly onRead: (choices: DataFileOptions) => void;
   readonly onBack: () => void;
 }
 
@@ -50,6 +59,9 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
   const listId = useId();
   const only = columns.length === 1 ? columns[0] : undefined;
   const [vectors, setVectors] = useState(choices.vectorColumns ?? only ?? "");
+  const [texts, setTexts] = useState(choices.textColumn ?? "");
+  const [content, setContent] = useState<(typeof CONTENTS)[number]["value"]>(choices.content ?? "");
+  const embedsTexts = content === "texts";
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
   const [ids, setIds] = useState(choices.idColumn ?? "");
@@ -60,13 +72,15 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
   const isText = asksEncoding || !BINARY_EXTENSION.test(ending);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const { sample, leavesOutNonFinite } = choices;
+    const { sample, leavesOutNonFinite, embedder, queryEmbedder } = choices;
     onRead({
-      ...choicesIn({ sample, leavesOutNonFinite }),
+      ...choicesIn({ sample, leavesOutNonFinite, embedder, queryEmbedder }),
+      ...(content === "" ? {} : { content }),
+      ...(texts.trim() === "" ? {} : { textColumn: texts.trim() }),
       ...(separator === "" ? {} : { separator }),
       ...(encoding === "" ? {} : { encoding }),
       ...(ids.trim() === "" ? {} : { idColumn: ids.trim() }),
-      ...(vectors.trim() === "" ? {} : { vectorColumns: vectors.trim() }),
+      ...(vectors.trim() === "" || embedsTexts ? {} : { vectorColumns: vectors.trim() }),
     });
   };
   const more = columns.length > MAX_LISTED_COLUMNS ? `, and ${columns.length - MAX_LISTED_COLUMNS} more` : "";
@@ -85,13 +99,24 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
           <option key={column} value={column} />
         ))}
       </datalist>
+      <SelectField label="Source of the vectors" value={content} choices={CONTENTS} onChoose={setContent} />
+      {embedsTexts ? null : (
+        <InputField
+          label="Vectors: a column or field, or a range such as A-B"
+          ref={field}
+          spellCheck={false}
+          list={listId}
+          value={vectors}
+          onText={setVectors}
+        />
+      )}
       <InputField
-        label="Vectors: a column or field, or a range such as A-B"
-        ref={field}
+        label={`Texts: a column or field${embedsTexts ? ", or several such as A+B" : ""} (leave empty to detect)`}
+        ref={embedsTexts ? field : null}
         spellCheck={false}
         list={listId}
-        value={vectors}
-        onText={setVectors}
+        value={texts}
+        onText={setTexts}
       />
       <InputField
         label="Ids: a column or field (leave empty to detect)"

@@ -1,5 +1,5 @@
 /**
- * The dialog for importing vectors: choose a file, read it, name its columns if necessary, preview it and start a run.
+ * The dialog for importing vectors or texts: choose a file, name its columns if necessary, preview it and start a run.
  * If an existing run needs the file, the dialog resumes that run instead.
  */
 import { type FormEvent, useEffect, useRef, useState } from "react";
@@ -7,9 +7,13 @@ import { formatFileSize } from "../../../../data/fileSize.ts";
 import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../../../data/readers/vectorTable.ts";
 import { describeParsingChange } from "../../../../data/scenarios/requiredDataFile.ts";
-import type { RequiredDataset } from "../../../../model/protocol/dataset.ts";
+import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
+import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/textFile.ts";
+import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
+import { NO_TRAFFIC } from "../../../controllers/otherTraffic.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
+import { showSearch } from "../../../controllers/search.ts";
 import { formatCount } from "../../../store/format.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
@@ -19,8 +23,9 @@ import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { FileButton } from "../../shared/controls/FileButton.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";
-import { useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
+import { type AppServices, useCloseDialog, useServices } from "../../shared/hooks/appContext.ts";
 import { ColumnForm } from "./ColumnForm.tsx";
+import { ImportProgress } from "./ImportProgress.tsx";
 import { Preview } from "./Preview.tsx";
 import { storeVectors } from "./storedVectors.ts";
 import { type FileImport, type ImportPhase, useFileImport } from "./useFileImport.ts";
@@ -31,7 +36,11 @@ const PRIVACY_NOTE =
 
 function describeMissingFile({ by, data }: RequiredVectors): string {
   const size = data.bytes === undefined ? "" : ` (${formatFileSize(data.bytes)})`;
-  return `${by} was made with ${data.file}${size}. Open that file to continue.`;
+  const model =
+    data.embedder === "minilm"
+      ? ` The page then loads ${EMBEDDERS.minilm.label} to embed the texts. A copy from “Save with vectors” needs no model.`
+      : "";
+  return `${by} was made with ${data.file}${size}. Open that file to continue.${model}`;
 }
 
 function AddressForm({ onAddress }: { readonly onAddress: (address: string) => void }) {
@@ -87,32 +96,11 @@ function ChooseFileStep({ loading, phase: { problem, remedies = [] } }: ChooseFi
       />
       <AddressForm onAddress={loading.openAddress} />
       <p className="note">
-        Supports delimited text, JSON, SQL dumps, NumPy, Parquet, Arrow, .fvecs and .fbin, optionally gzipped. The limit
-        is {formatCount(MAX_ROWS)} rows of 384 dimensions, or fewer rows of up to {formatCount(MAX_DIMENSION)}. You can
-        also drop a file anywhere on the page. {PRIVACY_NOTE}
+        Supports plain text with one item on each line, delimited text, JSON, SQL dumps, NumPy, Parquet, Arrow, .fvecs
+        and .fbin, optionally gzipped. The limit is {formatCount(MAX_ROWS)} rows of 384 dimensions, or fewer rows of up
+        to {formatCount(MAX_DIMENSION)}. You can also drop a file anywhere on the page. {PRIVACY_NOTE}
       </p>
     </>
-  );
-}
-
-interface ReadingBarProps extends Pick<Extract<ImportPhase, { kind: "reading" }>, "name" | "share"> {
-  readonly onCancel: () => void;
-}
-
-function ReadingBar({ name, share, onCancel }: ReadingBarProps) {
-  const done = share === undefined ? "" : `${Math.floor(share * 100)}%`;
-  const cancel = useRef<HTMLButtonElement>(null);
-  useEffect(() => cancel.current?.focus(), []);
-  return (
-    <div className="rows gap-3">
-      {/* Screen readers announce only that the file is being read, not each step of the progress. */}
-      <p role="status">Reading {name}…</p>
-      <progress className="wide" max={1} value={share} aria-label={`Progress reading ${name}`} />
-      <p aria-hidden="true">{done}</p>
-      <Button className="at-start" ref={cancel} onClick={onCancel}>
-        Cancel
-      </Button>
-    </div>
   );
 }
 
@@ -124,47 +112,36 @@ function withExpectedDigest(table: LoadedTable, { digest }: RequiredDataset): Lo
   return digest === undefined ? table : { ...table, data: { ...table.data, digest } };
 }
 
-function useResumeRun(wanted: RequiredVectors | undefined, phase: ImportPhase): void {
-  const services = useServices();
-  const close = useCloseDialog();
-  const isDone = useRef(false);
-  const table = phase.kind === "preview" ? phase.read.table : undefined;
-  useEffect(() => {
-    if (wanted === undefined || table === undefined || isDone.current) return;
-    isDone.current = true;
-    close();
-    const asked = withExpectedDigest(table, wanted.data);
-    void notifyOnError(services, async () => {
-      await withVectors(services, asked, () => wanted.goOn(asked.data));
-      const note = describeParsingChange(wanted.data, table.data);
-      if (note !== undefined) services.store.getState().notify(note);
-    });
-    void storeVectors(asked);
-  }, [services, wanted, table, close]);
+function resumeRun(services: AppServices, wanted: RequiredVectors, table: LoadedTable): void {
+  const asked = withExpectedDigest(table, wanted.data);
+  void notifyOnError(services, async () => {
+    await withVectors(services, asked, () => wanted.goOn(asked.data));
+    const note = describeParsingChange(wanted.data, table.data);
+    if (note !== undefined) services.store.getState().notify(note);
+  });
+  void storeVectors(asked);
 }
 
-function useStartRun() {
-  const services = useServices();
-  const close = useCloseDialog();
-  return (table: LoadedTable, replicaCount: number) => {
-    const config = configForNewRun(services.store.getState());
-    if (config === undefined) return;
-    close();
-    const { data } = table;
-    const run = services.store.getState().sharded === undefined ? "a run" : "an unsharded run";
-    const inputs = createPatchedRun(config, { dataset: data, replicaCount });
-    void notifyOnError(services, () =>
-      withVectors(services, table, () =>
-        startRun(
-          services,
-          inputs,
-          INITIAL_PLAYHEAD_TIME,
-          `Started ${run} with ${data.file}. Your previous run is kept.`,
-        ),
-      ),
-    );
-    void storeVectors(table);
-  };
+function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFile, replicaCount: number): void {
+  const state = services.store.getState();
+  const config = configForNewRun(state);
+  if (config === undefined) return;
+  const { data } = table;
+  const run = state.sharded === undefined ? "a run" : "an unsharded run";
+  const notice = [`Started ${run} with ${data.file}.`, describeCutTexts(cutCount), "Your previous run is kept."];
+  const isTyped = findTextEmbedder(data) !== undefined;
+  // Other traffic would delete the texts that the user is looking for, and undo the user's rewrites.
+  const workload = isTyped ? { ...config.workload, ...NO_TRAFFIC } : config.workload;
+  const inputs = createPatchedRun({ ...config, workload }, { dataset: data, replicaCount });
+  void notifyOnError(services, () =>
+    withVectors(services, table, async () => {
+      await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice.filter(Boolean).join(" "));
+      if (!isTyped) return;
+      showSearch(services);
+      services.store.setState({ searchFocus: state.searchFocus + 1 });
+    }),
+  );
+  void storeVectors(table);
 }
 
 interface ImportDialogProps {
@@ -172,24 +149,32 @@ interface ImportDialogProps {
 }
 
 export default function ImportDialog({ request }: ImportDialogProps) {
-  const loading = useFileImport(request);
-  const { phase, choices } = loading;
+  const services = useServices();
+  const close = useCloseDialog();
   const wanted = request?.wanted;
-  const start = useStartRun();
-  useResumeRun(wanted, phase);
+  const loading = useFileImport(request, (table) => {
+    close();
+    if (wanted !== undefined) resumeRun(services, wanted, table);
+  });
+  const start = (embedded: EmbeddedFile, replicaCount: number): void => {
+    close();
+    startImportedRun(services, embedded, replicaCount);
+  };
+  const { task, choices } = loading;
+  const phase = task === undefined ? loading.phase : undefined;
   return (
     <DialogFrame
-      title={wanted === undefined ? "Import vectors" : "A file is missing"}
+      title={wanted === undefined ? "Import vectors or texts" : "A file is missing"}
       description={
         wanted === undefined
-          ? "Start a new run with your own embeddings as its dataset. Undo restores the current run."
+          ? "Start a new run with your own texts or embeddings as its dataset. Undo restores the current run."
           : describeMissingFile(wanted)
       }
       wide
     >
-      {phase.kind === "choose" ? <ChooseFileStep loading={loading} phase={phase} /> : null}
-      {phase.kind === "reading" ? <ReadingBar name={phase.name} share={phase.share} onCancel={loading.cancel} /> : null}
-      {phase.kind === "columns" ? (
+      {phase?.kind === "choose" ? <ChooseFileStep loading={loading} phase={phase} /> : null}
+      {task === undefined ? null : <ImportProgress task={task} onCancel={loading.cancel} />}
+      {phase?.kind === "columns" ? (
         <ColumnForm
           problem={phase.problem}
           file={phase.file}
@@ -197,11 +182,11 @@ export default function ImportDialog({ request }: ImportDialogProps) {
           choices={choices}
           backLabel="Change file"
           onRead={loading.readAgain}
-          onBack={loading.cancel}
+          onBack={loading.changeFile}
         />
       ) : null}
-      {phase.kind === "preview" && wanted === undefined ? (
-        <Preview read={phase.read} loading={loading} stays={PRIVACY_NOTE} onStart={start} />
+      {phase?.kind === "preview" ? (
+        <Preview phase={phase} loading={loading} stays={PRIVACY_NOTE} onStart={start} />
       ) : null}
     </DialogFrame>
   );

@@ -5,13 +5,17 @@ import { plural } from "../../../../base/formatText.ts";
 import { formatFileSize } from "../../../../data/fileSize.ts";
 import { initialRowCount, type LoadedTable } from "../../../../data/loadedDatasets.ts";
 import { estimateMemoryBytes, MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } from "../../../../data/memoryEstimate.ts";
+import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
+import type { EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
+import { FieldError } from "../../shared/controls/Field.tsx";
 import { SwitchField } from "../../shared/controls/SwitchField.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { ColumnForm } from "./ColumnForm.tsx";
-import type { FileImport, ParsedVectorFile } from "./useFileImport.ts";
+import { QueryEmbedderFields, TextEmbedderFields } from "./EmbedderFields.tsx";
+import type { FileImport, ImportPhase, ParsedFile } from "./useFileImport.ts";
 
 const PREVIEW_ROWS = 5;
 const PREVIEW_DIMENSIONS = 3;
@@ -22,21 +26,29 @@ function formatNorms(norms: Float64Array): string {
   return shortest === longest ? `${middle} in every row` : `${shortest} / ${middle} / ${longest}`;
 }
 
-interface FileSummaryProps extends Pick<ParsedVectorFile, "table" | "norms"> {
+interface FileSummaryProps {
+  readonly rows: number;
+  readonly dimension: number;
+  /** Undefined for texts. */
+  readonly norms: Float64Array | undefined;
+  /** True if the run can be searched by text. */
+  readonly isTyped: boolean;
   readonly replicas: number;
   readonly index: SearchIndexConfig | undefined;
 }
 
-function FileSummary({ table, norms, replicas, index }: FileSummaryProps) {
-  const { rows, dimension } = table.data;
+function FileSummary({ rows, dimension, norms, isTyped, replicas, index }: FileSummaryProps) {
   const initial = initialRowCount(rows);
   const later = rows - initial;
+  const writes = [
+    ["Preloaded on every replica", `${formatCount(initial)} (the first 90%)`],
+    ["Written by the clients", later === 0 ? "none (updates only)" : `${formatCount(later)}, plus updates`],
+  ] as const;
   const facts: readonly (readonly [string, string])[] = [
     ["Rows", formatCount(rows)],
     ["Dimensions", formatCount(dimension)],
-    ["Norm (min / median / max)", formatNorms(norms)],
-    ["Preloaded on every replica", `${formatCount(initial)} (the first 90%)`],
-    ["Written by the clients", later === 0 ? "none (updates only)" : `${formatCount(later)}, plus updates`],
+    ...(norms === undefined ? [] : [["Norm (min / median / max)", formatNorms(norms)] as const]),
+    ...(isTyped ? [["Other traffic", "off, so that only you change the rows"] as const] : writes),
     [
       `Memory with ${plural(replicas, "replica")}`,
       `about ${formatFileSize(estimateMemoryBytes(rows, dimension, replicas, index))}, briefly twice that`,
@@ -62,8 +74,8 @@ function formatVectorStart({ data, vectors }: LoadedTable, norm: number, row: nu
   return `${numbers.join("  ")}${dimension > PREVIEW_DIMENSIONS ? " …" : ""}`;
 }
 
-function FirstRows({ table, norms }: Pick<ParsedVectorFile, "table" | "norms">) {
-  const { ids, texts } = table;
+function FirstRows({ read }: { readonly read: ParsedFile }) {
+  const { ids, texts } = "table" in read ? read.table : read.textFile;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
     <section className="scrolls" aria-label="First rows" tabIndex={0}>
@@ -72,8 +84,8 @@ function FirstRows({ table, norms }: Pick<ParsedVectorFile, "table" | "norms">) 
         <thead>
           <tr>
             <th scope="col">Id</th>
-            <th scope="col">Text</th>
-            <th scope="col">Vector</th>
+            <th scope="col">{"table" in read ? "Text" : "Text to embed"}</th>
+            {"table" in read ? <th scope="col">Vector</th> : null}
           </tr>
         </thead>
         <tbody>
@@ -85,7 +97,9 @@ function FirstRows({ table, norms }: Pick<ParsedVectorFile, "table" | "norms">) 
               <td>
                 {texts[row] === "" ? <span className="note">none</span> : <p className="two-lines">{texts[row]}</p>}
               </td>
-              <td className="digits">{formatVectorStart(table, norms[row] ?? 1, row)}</td>
+              {"table" in read ? (
+                <td className="digits">{formatVectorStart(read.table, read.norms[row] ?? 1, row)}</td>
+              ) : null}
             </tr>
           ))}
         </tbody>
@@ -94,16 +108,24 @@ function FirstRows({ table, norms }: Pick<ParsedVectorFile, "table" | "norms">) 
   );
 }
 
-interface PreviewProps {
-  readonly read: ParsedVectorFile;
-  readonly loading: FileImport;
-  readonly stays: string;
-  readonly onStart: (table: LoadedTable, replicaCount: number) => void;
+function withModelQueries(table: LoadedTable): LoadedTable {
+  return { ...table, data: { ...table.data, queryEmbedder: "minilm" } };
 }
 
-export function Preview({ read, loading, stays, onStart }: PreviewProps) {
-  const { table, norms, notes = [] } = read;
-  const { file, rows, dimension } = table.data;
+interface PreviewProps {
+  readonly phase: Extract<ImportPhase, { kind: "preview" }>;
+  readonly loading: FileImport;
+  readonly stays: string;
+  readonly onStart: (embedded: EmbeddedFile, replicaCount: number) => void;
+}
+
+export function Preview({ phase: { read, problem, recognition }, loading, stays, onStart }: PreviewProps) {
+  const hasVectors = "table" in read;
+  const embedder = loading.usesModel ? "minilm" : "lexical";
+  const { taken, columns = [], notes = [] } = hasVectors ? read : read.textFile;
+  const { file, bytes, rows, dimension, textColumn } = hasVectors
+    ? read.table.data
+    : { ...read.textFile.source, rows: read.textFile.ids.length, dimension: EMBEDDERS[embedder].dimension };
   const configured = useView(({ config }) => config?.cluster.replicaCount ?? MAX_REPLICAS_WITHOUT_WARNING);
   const index = useView(({ config }) => config?.cluster.searchIndex);
   const [keepsAll, setKeepsAll] = useState(false);
@@ -114,6 +136,11 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
   useEffect(() => {
     if (!showsColumns) button.current?.focus();
   }, [showsColumns]);
+  const start = (): void => {
+    if (hasVectors)
+      onStart({ table: loading.usesModel ? withModelQueries(read.table) : read.table, cutCount: 0 }, replicas);
+    else loading.embed(read.textFile, embedder, (embedded) => onStart(embedded, replicas));
+  };
   if (showsColumns) {
     const { choices, readAgain } = loading;
     const back = () => setShowsColumns(false);
@@ -121,8 +148,8 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
       <ColumnForm
         problem={undefined}
         file={file}
-        columns={read.columns ?? []}
-        choices={choices}
+        columns={columns}
+        choices={{ ...choices, textColumn, content: hasVectors ? "vectors" : "texts" }}
         backLabel="Back"
         onRead={readAgain}
         onBack={back}
@@ -132,10 +159,18 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
   return (
     <>
       <p className="strong breaks">
-        {file}, {formatFileSize(table.data.bytes)}
+        {file}, {formatFileSize(bytes)}
       </p>
-      {read.taken === undefined ? null : <p>{read.taken}</p>}
-      <FileSummary table={table} norms={norms} replicas={replicas} index={index} />
+      <FileSummary
+        rows={rows}
+        dimension={dimension}
+        norms={hasVectors ? read.norms : undefined}
+        isTyped={!hasVectors || loading.usesModel || read.table.data.queryEmbedder !== undefined}
+        replicas={replicas}
+        index={index}
+      />
+      {taken === undefined ? null : <p>{taken}</p>}
+      {hasVectors && read.doubt !== undefined ? <p className="strong">{read.doubt.message}</p> : null}
       {notes.length === 0 ? null : (
         <ul className="pad-x-4 rows gap-1" aria-label="Assumptions and skipped data">
           {notes.map((note) => (
@@ -143,7 +178,7 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
           ))}
         </ul>
       )}
-      <FirstRows table={table} norms={norms} />
+      <FirstRows read={read} />
       {isLarge ? (
         <SwitchField
           label={`Keep all ${configured} replicas: about ${formatFileSize(estimateMemoryBytes(rows, dimension, configured, index))}`}
@@ -157,13 +192,17 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
           keep all {configured}.
         </p>
       ) : null}
-      <p className="note">
-        You can search by item but not by text, because the model that made these vectors is not available. {stays}
-      </p>
+      {hasVectors ? (
+        <QueryEmbedderFields table={read.table} recognition={recognition} loading={loading} failure={problem} />
+      ) : (
+        <TextEmbedderFields file={read.textFile} loading={loading} failure={problem} />
+      )}
+      {problem === undefined ? null : <FieldError>{problem}</FieldError>}
+      <p className="note">{stays}</p>
       <div className="line wrap last">
-        <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button>
-        <Button onClick={loading.cancel}>Change file</Button>
-        <Button kind="main" ref={button} onClick={() => onStart(table, replicas)}>
+        {loading.hasFile ? <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button> : null}
+        <Button onClick={loading.changeFile}>Change file</Button>
+        <Button kind="main" ref={button} aria-describedby={recognition && "recognition"} onClick={start}>
           Start the run
         </Button>
       </div>

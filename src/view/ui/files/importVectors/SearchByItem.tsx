@@ -1,10 +1,7 @@
-/**
- * The search field for imported vectors. The user picks an item as the query, because we have no model to embed text
- * for them.
- */
+/** Lets the user pick an imported item as the query, which needs no embedder. */
 
 import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/embedQuery.ts";
-import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { type DatasetItem, findTextEmbedder, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { setQuery } from "../../../controllers/search.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
@@ -21,6 +18,7 @@ interface SearchByItemProps {
 export default function SearchByItem({ data, wanted, isCompact }: SearchByItemProps) {
   const services = useServices();
   const isBare = useView(({ query }) => query.vector !== undefined) || isCompact;
+  const hasTextField = findTextEmbedder(data) !== undefined;
   const problem = useView(({ query }) => query.problem);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
@@ -30,11 +28,11 @@ export default function SearchByItem({ data, wanted, isCompact }: SearchByItemPr
   return (
     <div className="rows">
       <RowFinder data={data} label="Search by item" showsFirst={!isBare} wanted={wanted} onChoose={choose} />
-      {problem === undefined ? null : <FieldError>{problem}</FieldError>}
+      {problem === undefined || hasTextField ? null : <FieldError>{problem}</FieldError>}
       {isBare ? null : (
         <>
           <p className="note">Ask every replica for an item’s nearest neighbours, and see where the results differ.</p>
-          <p className="note">{NO_EMBEDDING_MODEL_MESSAGE}</p>
+          {hasTextField ? null : <p className="note">{NO_EMBEDDING_MODEL_MESSAGE}</p>}
         </>
       )}
     </div>

@@ -1,5 +1,6 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
+import { choicesIn, findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
@@ -47,6 +48,11 @@ export async function openWithVectors(services: AppServices, wanted: RequiredVec
     services.store.getState().openDialog({ kind: "load", request: { wanted } });
     return false;
   }
-  await withVectors(services, table, () => wanted.goOn(table.data));
+  // The run decides whether these vectors have an embedder, because that changes which rows it starts with.
+  const { embedder, queryEmbedder, ...plain } = table.data;
+  const needed = findTextEmbedder(wanted.data);
+  const data =
+    needed === (embedder ?? queryEmbedder) ? table.data : { ...plain, ...choicesIn({ queryEmbedder: needed }) };
+  await withVectors(services, table, () => wanted.goOn(data));
   return true;
 }

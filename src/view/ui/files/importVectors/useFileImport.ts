@@ -1,161 +1,231 @@
-/** The state machine of the import dialog. The file is parsed in a worker. */
+/** The state machine of the import dialog. The file is parsed and embedded in workers. */
 import { useEffect, useRef, useState } from "react";
-import { errorMessage } from "../../../../base/formatText.ts";
-import { baseName, type DataFileResult, type FileReading } from "../../../../data/fileReading.ts";
-import { ordinal, type ReadProblem } from "../../../../data/readers/vectorTable.ts";
+import { errorMessage, plural } from "../../../../base/formatText.ts";
+import type { DataFileOptions, ImportResult } from "../../../../data/fileReading.ts";
+import { getLoadedDataset, type LoadedTable } from "../../../../data/loadedDatasets.ts";
 import { describeFileMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
-import { choicesIn, type FileChoices } from "../../../../model/protocol/dataset.ts";
-import { formatCount } from "../../../store/format.ts";
+import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
+import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";
+import type { EmbeddedFile, TextFile } from "../../../../data/texts/textFile.ts";
+import { choicesIn, type EmbedderName, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { VectorImportRequest } from "../../../store/uiState.ts";
-import { parseSameOriginUrl } from "../../shared/browser/pageUrl.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
+import { fetchSource, type Source } from "./fileSource.ts";
+import { type ReadingRemedy, suggestRemedies } from "./readingRemedies.ts";
 
-interface Source {
-  readonly file: Blob;
-  readonly name: string;
-}
-
-/** Falls back to the undecoded name if the URL contains a stray percent sign. */
-function fileNameFromUrl({ pathname }: URL): string {
-  try {
-    return baseName(decodeURIComponent(pathname));
-  } catch {
-    return baseName(pathname);
-  }
-}
-
-/** Fetches a same-origin file, or returns an error message. */
-async function fetchSource(address: string, signal: AbortSignal): Promise<Source | string> {
-  const whole = parseSameOriginUrl(address);
-  if (!whole.ok) return whole.problem;
-  try {
-    const answer = await fetch(whole.url, { signal });
-    if (!answer.ok) return `There is no file at “${address}” (${answer.status}).`;
-    return { file: await answer.blob(), name: fileNameFromUrl(whole.url) };
-  } catch (error) {
-    return `Could not load “${address}”: ${errorMessage(error)}`;
-  }
-}
-
-/** A file that was read, with the lengths of its vectors before scaling. */
-export type ParsedVectorFile = Extract<DataFileResult, { readonly ok: true }>;
-
-/** An offer to retry a rejected file with different options. */
-interface ReadingRemedy {
-  readonly label: string;
-  readonly choices: FileChoices;
-}
+export type ParsedFile = Extract<ImportResult, { readonly ok: true }>;
 
 export type ImportPhase =
   | { readonly kind: "choose"; readonly problem?: string; readonly remedies?: readonly ReadingRemedy[] }
-  | { readonly kind: "reading"; readonly name: string; readonly share: number | undefined }
   /** The file's columns have to be named. If `columns` is empty, its encoding has to be chosen. */
   | { readonly kind: "columns"; readonly file: string; readonly problem: string; readonly columns: readonly string[] }
-  | { readonly kind: "preview"; readonly read: ParsedVectorFile };
+  | {
+      readonly kind: "preview";
+      readonly read: ParsedFile;
+      readonly problem?: string | undefined;
+      readonly recognition?: Recognition;
+    };
+
+/** Work in progress, which is shown in place of the phase. */
+export interface ImportTask {
+  readonly verb: "Reading" | "Loading" | "Embedding";
+  readonly name: string;
+  readonly share?: number;
+  readonly secondsLeft?: number | undefined;
+}
 
 export interface FileImport {
   readonly phase: ImportPhase;
-  readonly choices: FileChoices;
+  readonly task: ImportTask | undefined;
+  readonly choices: DataFileOptions;
+  /** False if the texts come from the open run, and cannot be read again. */
+  readonly hasFile: boolean;
+  /** Whether the model embeds the texts, or the typed queries for a file of vectors. */
+  readonly usesModel: boolean;
+  readonly setUsesModel: (usesModel: boolean) => void;
   readonly openFile: (file: File) => void;
   readonly openAddress: (address: string) => void;
   /** Reads the same file again with other choices. */
-  readonly readAgain: (choices: FileChoices) => void;
-  /** Ends any reading, and returns to choosing a file. */
+  readonly readAgain: (choices: DataFileOptions) => void;
+  readonly recognize: (table: LoadedTable) => void;
+  readonly embed: (file: TextFile, embedder: EmbedderName, onDone: (embedded: EmbeddedFile) => void) => void;
+  /** Ends the task, which returns to the phase. */
   readonly cancel: () => void;
+  readonly changeFile: () => void;
 }
 
-const NO_CHOICES: FileChoices = {};
+function toTextFile(data: ImportedDataset): TextFile {
+  const { items } = getLoadedDataset(data);
+  return {
+    source: { ...data, queryEmbedder: undefined },
+    ids: items.map(({ id }) => id),
+    texts: items.map(({ drafts }) => drafts[0]?.text ?? ""),
+    taken: "The texts are embedded again as you imported them, without later writes.",
+    textColumns: [],
+    columns: [],
+    notes: [],
+    hasNumbers: false,
+  };
+}
 
-/** Reads the file in `request`, or one that the user picks. Closing the dialog cancels the read. */
-export function useFileImport(request: VectorImportRequest | undefined): FileImport {
-  const { readFileInWorker } = useServices();
+/**
+ * Reads the file in `request`, or one that the user picks. If a run needs the file, `onFound` gets its table without a
+ * preview. Closing the dialog cancels the task.
+ */
+export function useFileImport(
+  request: VectorImportRequest | undefined,
+  onFound: (table: LoadedTable) => void,
+): FileImport {
+  const { readFileInWorker, embeddingService } = useServices();
   const wanted = request?.wanted?.data;
-  const [phase, setPhase] = useState<ImportPhase>({ kind: "choose" });
-  const [choices, setChoices] = useState<FileChoices>(NO_CHOICES);
+  const [phase, setPhase] = useState<ImportPhase>(() =>
+    request?.textsOf
+      ? { kind: "preview", read: { ok: true, textFile: toTextFile(request.textsOf) } }
+      : { kind: "choose" },
+  );
+  const [task, setTask] = useState<ImportTask>();
+  const [choices, setChoices] = useState<DataFileOptions>({});
+  const [embedsTexts, setEmbedsTexts] = useState(request?.textsOf !== undefined);
+  const [embedsQueries, setEmbedsQueries] = useState(false);
   const source = useRef<Source>(undefined);
-  const reading = useRef<FileReading>(undefined);
-  const fetching = useRef<AbortController>(undefined);
+  const running = useRef<AbortController>(undefined);
 
-  const stop = () => {
-    fetching.current?.abort();
-    reading.current?.cancel();
-    reading.current = undefined;
+  const cancel = (): void => {
+    running.current?.abort();
+    running.current = undefined;
+    setTask(undefined);
   };
 
-  const read = async (file: Source, chosen: FileChoices) => {
-    stop();
-    source.current = file;
-    setChoices(chosen);
-    setPhase({ kind: "reading", name: file.name, share: undefined });
-    const digest = wanted?.digest;
-    const asked = digest === undefined ? chosen : { ...chosen, wanted: digest };
-    const begun = readFileInWorker(file.file, file.name, asked, (share) => {
-      if (reading.current === begun) setPhase({ kind: "reading", name: file.name, share });
-    });
-    reading.current = begun;
-    const result = await begun.result;
-    // This result is outdated if another file was chosen, or the reading was cancelled.
-    if (reading.current !== begun) return;
-    reading.current = undefined;
+  /** Replaces the running task. A task that has been replaced or cancelled reports nothing. */
+  const runTask = async <Result>(
+    first: ImportTask,
+    work: (report: (next: ImportTask) => void, signal: AbortSignal) => Promise<Result>,
+    onDone: (result: Result) => void,
+  ): Promise<void> => {
+    cancel();
+    const own = new AbortController();
+    running.current = own;
+    setTask(first);
+    const [outcome] = await Promise.allSettled([
+      work((next) => (running.current === own ? setTask(next) : undefined), own.signal),
+    ]);
+    if (running.current !== own) return;
+    running.current = undefined;
+    setTask(undefined);
+    if (outcome.status === "fulfilled") onDone(outcome.value);
+    else setPhase((last) => ({ ...last, problem: errorMessage(outcome.reason) }));
+  };
+
+  const runEmbedder = <Result>(
+    count: number,
+    work: (onProgress: OnEmbeddingProgress) => Promise<Result>,
+    onDone: (result: Result) => void,
+  ): void => {
+    const texts: ImportTask = { verb: "Embedding", name: plural(count, "text") };
+    const model: ImportTask = { verb: "Loading", name: "the model" };
+    void runTask(
+      texts,
+      (report, signal) => {
+        signal.addEventListener("abort", embeddingService.cancel);
+        return work(({ step, ...progress }) => report({ ...(step === "model" ? model : texts), ...progress }));
+      },
+      onDone,
+    );
+  };
+
+  const embed: FileImport["embed"] = (file, embedder, onDone) =>
+    runEmbedder(file.ids.length, (onProgress) => embeddingService.embedFile(file, embedder, onProgress), onDone);
+
+  const amendPreview = (changes: { readonly recognition?: Recognition } = {}): void =>
+    setPhase((last) => (last.kind === "preview" ? { ...last, problem: undefined, ...changes } : last));
+
+  const recognize = ({ texts, vectors }: LoadedTable): void => {
+    const samples = pickRecognitionSamples(texts, vectors);
+    runEmbedder(
+      samples.length,
+      (onProgress) => embeddingService.recognize(samples, onProgress),
+      (recognition) => {
+        setEmbedsQueries(recognition.isRecognized);
+        amendPreview({ recognition });
+      },
+    );
+  };
+
+  const checkFound = ({ table }: { readonly table: LoadedTable }): void => {
+    const problem = wanted && describeFileMismatch(wanted, table.data);
+    if (problem === undefined) onFound(table);
+    else setPhase({ kind: "choose", problem });
+  };
+
+  const showResult = (result: ImportResult, file: string, chosen: DataFileOptions): void => {
     if (!result.ok) {
       const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
-      if (columns !== undefined) setPhase({ kind: "columns", file: file.name, problem: message, columns });
+      if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
       else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, chosen) });
-      return;
-    }
-    const other = wanted === undefined ? undefined : describeFileMismatch(wanted, result.table.data);
-    setPhase(other === undefined ? { kind: "preview", read: result } : { kind: "choose", problem: other });
+    } else if (wanted === undefined) setPhase({ kind: "preview", read: result });
+    else if ("table" in result) checkFound(result);
+    else if (wanted.embedder !== undefined) embed(result.textFile, wanted.embedder, checkFound);
+    else setPhase({ kind: "choose", problem: `${file} has texts, but this run names no embedder.` });
   };
 
-  /** The choices for the first reading. A run that needs the vectors knows how its file was read. */
-  const firstChoices = () => (wanted === undefined ? NO_CHOICES : choicesIn(wanted));
-
-  const openFile = (file: File) => void read({ file, name: file.name }, firstChoices());
-
-  const openAddress = async (address: string) => {
-    stop();
-    const controller = new AbortController();
-    fetching.current = controller;
-    setPhase({ kind: "reading", name: address, share: undefined });
-    const fetched = await fetchSource(address, controller.signal);
-    if (controller.signal.aborted) return;
-    if (typeof fetched === "string") setPhase({ kind: "choose", problem: fetched });
-    else await read(fetched, firstChoices());
+  const read = ({ file, name }: Source, chosen: DataFileOptions): void => {
+    source.current = { file, name };
+    setChoices(chosen);
+    setEmbedsQueries(false);
+    setPhase({ kind: "choose" });
+    const digest = wanted?.digest;
+    const asked = digest === undefined ? chosen : { ...chosen, wanted: digest };
+    void runTask(
+      { verb: "Reading", name },
+      (report, signal) => {
+        const reading = readFileInWorker(file, name, asked, (share) => report({ verb: "Reading", name, share }));
+        signal.addEventListener("abort", reading.cancel);
+        return reading.result;
+      },
+      (result) => showResult(result, name, chosen),
+    );
   };
+
+  // A run that needs the vectors knows how its file was read.
+  const firstChoices: DataFileOptions = wanted === undefined ? {} : { ...choicesIn(wanted), content: wanted.embedder ? undefined : "vectors" };
+
+  const openFile = (file: File): void => read({ file, name: file.name }, firstChoices);
+
+  const openAddress = (address: string): void =>
+    void runTask(
+      { verb: "Reading", name: address },
+      (_report, signal) => fetchSource(address, signal),
+      (fetched) =>
+        typeof fetched === "string" ? setPhase({ kind: "choose", problem: fetched }) : read(fetched, firstChoices),
+    );
 
   const from = request?.from;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was asked for is read once, when the dialog opens
   useEffect(() => {
-    if (from !== undefined) void (typeof from === "string" ? openAddress(from) : openFile(from));
-    return stop;
+    if (typeof from === "string") openAddress(from);
+    else if (from !== undefined) openFile(from);
+    return cancel;
   }, [from]);
 
+  const hasVectors = phase.kind === "preview" && "table" in phase.read;
   return {
     phase,
+    task,
     choices,
+    hasFile: source.current !== undefined,
+    usesModel: hasVectors ? embedsQueries : embedsTexts,
+    setUsesModel: (usesModel) => {
+      (hasVectors ? setEmbedsQueries : setEmbedsTexts)(usesModel);
+      amendPreview();
+    },
     openFile,
-    openAddress: (address) => void openAddress(address),
+    openAddress,
     readAgain: (chosen) => {
-      if (source.current !== undefined) void read(source.current, chosen);
+      if (source.current !== undefined) read(source.current, chosen);
     },
-    cancel: () => {
-      stop();
-      setPhase({ kind: "choose" });
-    },
+    recognize,
+    embed,
+    cancel,
+    changeFile: () => setPhase({ kind: "choose" }),
   };
-}
-
-function suggestRemedies(
-  { samples = [], canLeaveOut = false }: ReadProblem,
-  choices: FileChoices,
-): readonly ReadingRemedy[] {
-  const sampled = samples.map((sample) => ({
-    label:
-      "first" in sample
-        ? `Import the first ${formatCount(sample.first)} rows`
-        : `Import every ${ordinal(sample.every)} row`,
-    choices: { ...choices, sample },
-  }));
-  const without = { label: "Skip these rows", choices: { ...choices, leavesOutNonFinite: true } };
-  return canLeaveOut ? [...sampled, without] : sampled;
 }

@@ -95,9 +95,9 @@ export const RUN_ACTIONS = {
     ...opensDialog({ kind: "runs" }),
   },
   load: {
-    name: "Import vectors…",
+    name: "Import vectors or texts…",
     group: "Run",
-    help: { description: "Use your own dataset", synonyms: ["load", "upload", "embeddings", "CSV", "Parquet"] },
+    help: { description: "Use your own dataset", synonyms: ["load", "upload", "embeddings", "CSV", "Parquet", "FAQ"] },
     isAllowed: hasConfig,
     ...opensDialog({ kind: "load" }),
   },

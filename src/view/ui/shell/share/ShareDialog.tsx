@@ -6,7 +6,6 @@ import { linkFragment } from "../../../../data/link/link.ts";
 import type { RunContent } from "../../../../data/link/runContent.ts";
 import { roundTripsExactly } from "../../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../../data/link/sharing.ts";
-import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { getLecturerToken } from "../../../storage/lecturerToken.ts";
 import { toEmbedUrl } from "../../shared/browser/embedUrl.ts";
 import { getPageUrl } from "../../shared/browser/pageUrl.ts";
@@ -14,6 +13,7 @@ import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { MAX_QR_URL_LENGTH } from "../../shared/controls/encodeQrCode.ts";
 import { LinkField } from "../../shared/controls/LinkField.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
+import { DatasetNote } from "./DatasetNote.tsx";
 import { DownloadButtons } from "./DownloadButtons.tsx";
 import { pauseAndCaptureRun } from "./runContent.ts";
 import { ShareQrCode } from "./ShareQrCode.tsx";
@@ -48,18 +48,6 @@ function EmbedField({ address, title, opens }: EmbedFieldProps) {
       copies="Copy HTML"
       isMain={false}
     />
-  );
-}
-
-/** Warns that recipients also need the file of imported vectors. */
-function VectorNote({ content }: { readonly content: RunContent }) {
-  const { dataset } = content.inputs.config.workload;
-  if (!isImportedDataset(dataset)) return null;
-  return (
-    <p className="note">
-      The link and the file do not include your vectors, so send {dataset.file} too. The page asks for it, and the
-      command line looks for it next to the scenario.
-    </p>
   );
 }
 
@@ -176,7 +164,7 @@ export default function ShareDialog() {
           {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
           <DownloadButtons content={content} page={page} />
           <p className="note">The file is a scenario. Drop it on this page to open it.</p>
-          <VectorNote content={content} />
+          <DatasetNote dataset={content.inputs.config.workload.dataset} />
           {getLecturerToken() === undefined ? null : (
             <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>
           )}

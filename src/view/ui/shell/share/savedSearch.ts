@@ -3,7 +3,7 @@ import { clientId, replicaId } from "../../../../base/ids.ts";
 import { toFirstModelVector } from "../../../../data/firstModelVector.ts";
 import { MAX_SAVED_QUERY_LENGTH, type SavedSearch } from "../../../../data/link/savedSelection.ts";
 import { getLoadedDataset } from "../../../../data/loadedDatasets.ts";
-import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../../../model/protocol/replication/replicaContents.ts";
 import { setDefaultQuery, setQuery, setTextQuery, showSearch, updateSearch } from "../../../controllers/search.ts";
 import { createVectorQuery, selectDataset } from "../../../controllers/searchQueries.ts";
@@ -52,12 +52,23 @@ async function findSimilarQuery({ store, session }: AppServices, id: string): Pr
   return createVectorQuery({ id, payload, values: news.areReembedded[at] ? toFirstModelVector(values) : values });
 }
 
+/** Opening a link never loads the model. Unless the run recorded the query's vector, the query waits for Enter. */
+async function restoreTextQuery(services: AppServices, text: string): Promise<void> {
+  if (findTextEmbedder(selectDataset(services.store.getState())) !== "minilm") return setTextQuery(services, text);
+  const label = text.trim();
+  const [vector] = (await services.session.inputs()).inputs.commands.flatMap(({ command }) =>
+    command.kind === "search" && command.text?.trim() === label ? [command.values] : [],
+  );
+  setQuery(services, { ...EMPTY_QUERY, text, label, vector });
+}
+
 /** The panel ignores a replica or a client that the run does not have. */
 export async function restoreSearch(services: AppServices, saved: SavedSearch): Promise<void> {
   const { store, session } = services;
   const { text, similarTo, page, result, marked, replica, client } = saved;
   setQuery(services, similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
-  if (similarTo === undefined) await (text === undefined ? setDefaultQuery(services) : setTextQuery(services, text));
+  if (similarTo === undefined)
+    await (text === undefined ? setDefaultQuery(services) : restoreTextQuery(services, text));
   const item = result === undefined ? undefined : (await session.ask("items")).find(({ id }) => id === result);
   updateSearch(services, {
     replicaId: replica ? replicaId(replica) : undefined,

@@ -3,11 +3,9 @@
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { setQuery } from "../../../controllers/search.ts";
-import { getExampleQueries, selectDataset } from "../../../controllers/searchQueries.ts";
+import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../controllers/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../store/uiState.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";
 import { SpacesNote } from "./MapFooter.tsx";
@@ -15,18 +13,17 @@ import { MapSearchField } from "./MapSearchField.tsx";
 import type { MapScene } from "./mapScene.ts";
 import { activeDroppedMarker, MAP_HINT_ID } from "./queryOverlay.ts";
 
-/** Whether the run uses imported vectors, for which a text query cannot be embedded. */
-function hasOwnData({ config }: ViewState): boolean {
-  return config !== undefined && isImportedDataset(config.workload.dataset);
-}
-
 /** The search field above the map. Its text is searched after a pause in typing, or immediately with Enter. */
 function QueryField() {
   const dataset = useView(selectDataset);
   const field = dataset === "colours" ? "Colour to place on the map" : "Text to place on the map";
   const example = getExampleQueries(dataset)[1];
   // Without the prefix, the placeholder would look like the current query.
-  const names = { form: "Search the map", field, placeholder: example && `Try: ${example}` };
+  const names = {
+    form: "Search the map",
+    field,
+    placeholder: example === undefined ? "Type a query" : `Try: ${example}`,
+  };
   return <MapSearchField className="map-field large" names={names} describedBy={MAP_HINT_ID} />;
 }
 
@@ -80,7 +77,7 @@ export function MapHint({ scene, words, hasCross }: MapHintProps) {
 export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
   const query = useView((state) => state.query);
   const dropped = useStore(scene.store, (state) => state.dropped);
-  const isOwn = useView(hasOwnData);
+  const isOwn = useView(isSearchedByItem);
   useStore(scene.store, (state) => state.version);
   const { model } = scene;
   const { itemId, problem } = query;

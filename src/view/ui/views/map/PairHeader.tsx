@@ -3,11 +3,10 @@
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
-import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { setQuery } from "../../../controllers/search.ts";
-import { selectDataset } from "../../../controllers/searchQueries.ts";
+import { isSearchedByItem } from "../../../controllers/searchQueries.ts";
 import { formatNames } from "../../../store/format.ts";
 import { compareResults } from "../../../store/search/searchPair.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
@@ -80,12 +79,12 @@ interface PairHeaderProps {
 const FIELD_NAMES = { form: "Search both replicas", field: "Query for both replicas", placeholder: "Type a query" };
 
 export function PairHeader({ onExample, onReplay }: PairHeaderProps): ReactNode {
-  const isImported = useView((state) => isImportedDataset(selectDataset(state)));
+  const isByItem = useView(isSearchedByItem);
   const label = useView(({ query }) => query.label);
   return (
     <div className="target-header row wrap">
       <MapSearchField className="spreads" showsLabel names={FIELD_NAMES} />
-      {isImported ? <b>{label}</b> : null}
+      {isByItem ? <b>{label}</b> : null}
       <Button onClick={onExample}>Look for a difference</Button>
       {onReplay === undefined ? null : <Button onClick={onReplay}>Replay</Button>}
       <IndexNote />

@@ -42,8 +42,8 @@ function jsonLines(name = "items.jsonl", text = sampleJsonLines()): File {
 
 /** The dialog, opened from the menu. */
 async function openDialog({ user }: App) {
-  await chooseFromMainMenu(user, "Data", "Import vectors…");
-  return within(await screen.findByRole("dialog", { name: "Import vectors" }));
+  await chooseFromMainMenu(user, "Data", "Import vectors or texts…");
+  return within(await screen.findByRole("dialog", { name: "Import vectors or texts" }));
 }
 
 async function choose({ user }: App, file: File) {
@@ -277,7 +277,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   it("is recognised as vectors or a scenario by its content", async () => {
     const app = await renderPage();
     await openFile(app.services, new File([`[${sampleVectorRow(1).join(",")}]\n`], "vectors.json"));
-    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
+    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors or texts" }));
     expect(await dialog.findByText(/^vectors\.json, \d+ bytes$/)).toBeVisible();
     await openFile(app.services, new File([sampleNumpyFile()], "vectors.npy"));
     expect(await dialog.findByText(/vectors\.npy, 2\.5 kB/)).toBeVisible();
@@ -292,7 +292,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   it("is a scenario only if it declares the format, in any encoding", async () => {
     const app = await renderPage();
     await openFile(app.services, new File(['{"doc 1": [0.5, 2], "doc 2": [1, 0.25]}'], "mine.json"));
-    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
+    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors or texts" }));
     expect(await dialog.findByText(/^mine\.json, \d+ bytes$/)).toBeVisible();
     await app.user.keyboard("{Escape}");
     const scenario = `\ufeff{ "format": "replicascope-scenario", "version": 1, "seed": 9, "title": "Müller" }`;
@@ -307,7 +307,7 @@ describe("a file that is dropped or chosen under Runs", () => {
   it("is read regardless of its extension, or rejected with the name of its format", async () => {
     const app = await renderPage();
     await openFile(app.services, new File(["INSERT INTO items VALUES (7, 'ant', '[0.5,1]');\n"], "shop.sql"));
-    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors" }));
+    const dialog = within(await screen.findByRole("dialog", { name: "Import vectors or texts" }));
     expect(await dialog.findByText(/^shop\.sql, \d+ bytes$/)).toBeVisible();
     await openFile(app.services, new File([Uint8Array.of(0x80, 4, 0x95, 5, 2, 0)], "vectors.pkl"));
     expect(await dialog.findByText(/The file is a Python pickle/)).toBeVisible();

@@ -120,7 +120,7 @@ describe("a run with imported vectors", () => {
     await openSettings({ user, store }, "Run");
     expect(await screen.findByRole("combobox", { name: "Dataset" })).toHaveDisplayValue("items.jsonl");
     await user.click(screen.getByRole("button", { name: /Import vectors/ }));
-    expect(await screen.findByRole("dialog", { name: "Import vectors" })).toBeVisible();
+    expect(await screen.findByRole("dialog", { name: "Import vectors or texts" })).toBeVisible();
   });
 
   it("finds the product page's item by text or id", async () => {

@@ -29,10 +29,10 @@ describe("the palette's search", () => {
     ["traffic", ["Turn other traffic off or on"]],
     ["idempotent", ["Write panel", "Packet loss"]],
     ["node", ["Replica", "Kill r1"]],
-    ["importing vectors", ["Import vectors…"]],
+    ["importing vectors", ["Import vectors or texts…"]],
     ["partitioning the network", ["Partition the network…"]],
     ["isolating r1", ["Isolate r1"]],
-    ["import", ["Import vectors…"]],
+    ["import", ["Import vectors or texts…"]],
   ])("finds what %s refers to", async (query, titles) => {
     const { store } = await renderPart(<div />);
     const results = searchPalette(buildPaletteGroups(store.getState(), undefined), query);

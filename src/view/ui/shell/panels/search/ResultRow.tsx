@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
+import { formatTextBody } from "../../../../narration/search/productNotes.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
@@ -52,6 +53,7 @@ export function ResultRow({
   onPress,
 }: ResultRowProps): ReactNode {
   const Row = onPress === undefined ? "div" : "button";
+  const body = payload && formatTextBody(payload);
   return (
     <li className="line line-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>
       <Row
@@ -64,6 +66,7 @@ export function ResultRow({
         <span className={`result-name breaks ${isWrong ? "strong" : ""}`}>
           {name}
           <FollowedTag id={id} />
+          {body ? <span className="result-body two-lines plain quiet"> {body}</span> : null}
         </span>{" "}
         {value ? <span className="result-value quiet unbroken">{value}</span> : null}{" "}
         <span className="result-details">

@@ -4,7 +4,7 @@ import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search.ts";
-import { getExampleQueries, selectDataset } from "../../../../controllers/searchQueries.ts";
+import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../../controllers/searchQueries.ts";
 import {
   areResultMarksHidden,
   areResultsWithheld,
@@ -20,7 +20,8 @@ import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useRootAttribute } from "../../../shared/hooks/useRootAttribute.ts";
-import { SearchField, type SearchFieldHandle } from "../../../views/parts/search/SearchField.tsx";
+import { SearchByItem, SearchField, type SearchFieldHandle } from "../../../views/parts/search/SearchField.tsx";
+import { EmbedderNote } from "./EmbedderNote.tsx";
 import { FollowedRanks } from "./FollowedResult.tsx";
 import { SearchFooter } from "./SearchFooter.tsx";
 import { SearchPreview } from "./SearchPreview.tsx";
@@ -33,13 +34,16 @@ const ResultPage = lazyComponent("The result’s page", () => import("./ResultPa
 
 function Suggestions(): ReactNode {
   const services = useServices();
-  const examples = getExampleQueries(useView(selectDataset));
-  if (examples.length === 0) return null;
+  const dataset = useView(selectDataset);
+  const isByItem = useView(isSearchedByItem);
+  const hasProblem = useView(({ query }) => query.problem !== undefined);
+  if (isImportedDataset(dataset)) return isByItem ? null : <SearchByItem data={dataset} wanted={0} isCompact={false} />;
+  if (hasProblem) return null;
   return (
     <div className="rows quiet starts pad-y-2">
       <p>Preview a search on every replica, and see where the results differ. Try</p>
       <ul className="rows">
-        {examples.map((text) => (
+        {getExampleQueries(dataset).map((text) => (
           <li key={text}>
             <LinkButton onPress={() => setTextQuery(services, text)}>{text}</LinkButton>
           </li>
@@ -51,13 +55,11 @@ function Suggestions(): ReactNode {
 
 function Results(): ReactNode {
   const isOfShards = useView(isShardOverview);
-  const { vector, problem } = useView((state) => state.query);
-  const isAnswered = useView((state) => state.comparison !== undefined);
+  const vector = useView((state) => state.query.vector);
   const showsOptions = useView(selectSearchPage) === "options";
   const sent = useView(selectSentSearch);
   const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
   if (isOfShards && (vector !== undefined || showsOptions)) return <ShardSearch />;
-  if (problem !== undefined && !isAnswered) return null;
   if (vector === undefined) return <Suggestions />;
   if (!showsOptions && sent !== undefined) return <SentSearch search={sent} />;
   return (
@@ -71,7 +73,7 @@ function Results(): ReactNode {
 /** Names the item that is the query, because the field for imported vectors only finds items. */
 function ItemQuery(): ReactNode {
   const label = useView((state) =>
-    isImportedDataset(selectDataset(state)) ? (state.comparison ? state.answeredQuery : state.query).label : "",
+    isSearchedByItem(state) ? (state.comparison ? state.answeredQuery : state.query).label : "",
   );
   const services = useServices();
   if (label === "") return null;
@@ -133,6 +135,7 @@ function QueryPage(): ReactNode {
         <SearchField ref={field} id="search-form" wanted={wanted} showsLabel />
       </div>
       <ItemQuery />
+      <EmbedderNote />
       <Results />
       <SearchFooter onSend={() => void send()} />
     </>

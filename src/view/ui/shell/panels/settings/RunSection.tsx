@@ -76,7 +76,7 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
       <DatasetField dataset={dataset} />
       <Button onClick={() => openDialog({ kind: "load" })}>
         <FileUp size={16} aria-hidden="true" />
-        Import vectors…
+        Import vectors or texts…
       </Button>
       <p className="note">
         Changing any of these starts a new run, and Undo restores this one.

@@ -12,6 +12,8 @@ interface ItemFieldsProps {
   readonly categories: readonly string[];
   /** True for a row that keeps its vector if the field stays empty. */
   readonly keepsVector?: boolean;
+  /** True for a row whose vector is computed from its text. */
+  readonly embedsText?: boolean;
   readonly onChange: (change: Partial<WriteFields>) => void;
 }
 
@@ -73,16 +75,20 @@ function ProductFields({ fields, problems, categories, onChange }: ItemFieldsPro
   );
 }
 
-function RowFields({ fields, problems, keepsVector, onChange }: ItemFieldsProps) {
+function RowFields({ fields, problems, keepsVector, embedsText, onChange }: ItemFieldsProps) {
+  const text = (
+    <InputField
+      label="Text"
+      problem={problems.description ?? (embedsText ? problems.name : undefined)}
+      rows={embedsText ? 6 : 3}
+      value={fields.description}
+      onText={(description) => onChange({ description })}
+    />
+  );
+  if (embedsText) return text;
   return (
     <>
-      <InputField
-        label="Text"
-        problem={problems.description}
-        rows={3}
-        value={fields.description}
-        onText={(description) => onChange({ description })}
-      />
+      {text}
       <InputField
         label={keepsVector ? "Vector (leave empty to keep)" : "Vector"}
         problem={problems.vector ?? problems.name}

@@ -1,14 +1,15 @@
 /** The form that rewrites an item or creates one. Both compute a new vector. */
 import { type ReactNode, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import type { ClientId } from "../../../../../base/ids.ts";
+import { describeCutTexts } from "../../../../../data/texts/textFile.ts";
 import { loadWordTable } from "../../../../../data/wordVectors/wordTable.ts";
-import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
+import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import type { Item, ItemPayload } from "../../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../../model/protocol/session.ts";
 import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { embedImportedText, selectDataset } from "../../../../controllers/searchQueries.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { ItemFields } from "./ItemFields.tsx";
@@ -45,11 +46,12 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
   const services = useServices();
   const dataset = useView(selectDataset);
   const embedding = useView((state) => state.config?.workload.embedding);
+  const embedsText = findTextEmbedder(dataset) !== undefined;
   const initial = item?.latest === undefined ? EMPTY_FIELDS : suggestRewrite(item.latest.payload);
   const [fields, setFields] = useState(initial);
   const [problems, setProblems] = useState<FieldProblems>({});
   const form = useRef<HTMLFormElement>(null);
-  const isSending = useRef(false);
+  const [isSending, setIsSending] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new problem may be in a field that is out of sight
   useEffect(() => {
     const find = (selector: string) => form.current?.querySelector<HTMLElement>(selector);
@@ -58,8 +60,12 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
   const categories = items.flatMap(({ payload }) => (payload.kind === "product" ? [payload.category] : []));
 
   const send = async (): Promise<void> => {
+    const embedded = embedsText ? await embedImportedText(services, dataset, fields.description) : undefined;
+    // The user may have closed the form while the model was loading.
+    if (form.current === null) return;
+    if (embedded?.ok === false) return setProblems({ description: embedded.message });
     const basis = isImportedDataset(dataset)
-      ? { dimension: dataset.dimension, values: item?.latest?.embedding.values }
+      ? { dimension: dataset.dimension, values: embedded?.vector ?? item?.latest?.embedding.values }
       : undefined;
     // If the word vectors fail to load, building the draft reports the error.
     if (kind === "product" && embedding !== undefined) await loadWordTable().catch(() => undefined);
@@ -68,14 +74,17 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
     const isSent = await sendItemRequest(services, { kind: "write", client, draft: made.draft }, ({ field, message }) =>
       setProblems({ [toFormFieldName(field)]: message }),
     );
-    if (isSent) onClose();
+    if (!isSent) return;
+    const cut = describeCutTexts(embedded?.isCut ? 1 : 0);
+    if (cut !== undefined) services.store.getState().notify(cut);
+    onClose();
   };
   const submit = async (event: SyntheticEvent): Promise<void> => {
     event.preventDefault();
-    if (isSending.current) return;
-    isSending.current = true;
+    if (isSending) return;
+    setIsSending(true);
     await notifyOnError(services, send);
-    isSending.current = false;
+    setIsSending(false);
   };
   return (
     <form
@@ -90,12 +99,13 @@ export function ItemForm({ title, kind, item, items, client, onClose }: ItemForm
         fields={fields}
         problems={problems}
         categories={[...new Set([initial.category, ...categories])].sort()}
+        embedsText={embedsText}
         keepsVector={item !== undefined}
         onChange={(change) => setFields({ ...fields, ...change })}
       />
       <div className="write-submit buttons pad-y-1">
         <Button type="submit" kind="main">
-          Send write
+          {isSending && embedsText ? "Embedding…" : "Send write"}
         </Button>
         <Button onClick={onClose}>Cancel</Button>
       </div>

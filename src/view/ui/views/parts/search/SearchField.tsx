@@ -4,14 +4,14 @@ import { Search } from "lucide-react";
 import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { setQuery, setTextQuery } from "../../../../controllers/search.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { isSearchedByItem, selectDataset } from "../../../../controllers/searchQueries.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { useDebouncedQuery } from "./useDebouncedQuery.ts";
 
-const SearchByItem = lazyComponent(
+export const SearchByItem = lazyComponent(
   "The search for imported vectors",
   () => import("../../../files/importVectors/SearchByItem.tsx"),
 );
@@ -28,6 +28,7 @@ const PRODUCT_LABELS: FieldNames = {
   field: "Search products",
   placeholder: "Search by text",
 };
+const ITEM_LABELS: FieldNames = { ...PRODUCT_LABELS, field: "Search items" };
 const COLOUR_LABELS: FieldNames = {
   form: "Search",
   field: "Search for a colour",
@@ -63,7 +64,8 @@ interface SearchFieldProps {
 
 function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }: SearchFieldProps) {
   const services = useServices();
-  const isColour = useView(selectDataset) === "colours";
+  const dataset = useView(selectDataset);
+  const isColour = dataset === "colours";
   const query = useView((state) => state.query);
   const { text: words, label, problem } = query;
   const [typed, type] = useDebouncedQuery();
@@ -73,7 +75,8 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
     if (typed !== undefined) await setTextQuery(services, typed);
   };
   useImperativeHandle(ref, () => ({ flush }));
-  const { form, field, placeholder } = names ?? (isColour ? COLOUR_LABELS : PRODUCT_LABELS);
+  const { form, field, placeholder } =
+    names ?? (isColour ? COLOUR_LABELS : isImportedDataset(dataset) ? ITEM_LABELS : PRODUCT_LABELS);
   const input = useRef<HTMLInputElement>(null);
   const isExample = query.isExample === true && typed === undefined;
   // The example query may arrive after the field has focus. Select it, so that typing replaces it.
@@ -125,10 +128,10 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
   );
 }
 
-/** Accepts text or a colour, or an item if the vectors were imported. */
+/** Accepts text or a colour, or an item if the embedder of imported vectors is unknown. */
 export function SearchField(props: SearchFieldProps) {
   const dataset = useView(selectDataset);
-  return isImportedDataset(dataset) ? (
+  return useView(isSearchedByItem) && isImportedDataset(dataset) ? (
     <SearchByItem data={dataset} wanted={props.wanted ?? 0} isCompact={props.names !== undefined} />
   ) : (
     <TextQueryField {...props} />

@@ -1,8 +1,7 @@
 /** Search-as-you-type for the search field. */
 
 import { useEffect, useState } from "react";
-import { setQuery } from "../../../../controllers/search.ts";
-import { embedTextQuery } from "../../../../controllers/searchQueries.ts";
+import { setTextQuery, updateSearch } from "../../../../controllers/search.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 300;
@@ -15,7 +14,7 @@ interface QueryDraft {
 
 /** Returns the unsubmitted text and its setter. The text is submitted on Enter, or after a pause. */
 export function useDebouncedQuery() {
-  const { store } = useServices();
+  const services = useServices();
   const query = useView((state) => state.query);
   const [typed, setTyped] = useState<QueryDraft>();
   const [seen, setSeen] = useState(query);
@@ -25,19 +24,15 @@ export function useDebouncedQuery() {
     if (query.isExample !== true) setTyped(undefined);
   }
   useEffect(() => {
-    const { config, query: asked } = store.getState();
-    if (typed === undefined || config === undefined) return undefined;
+    const { search, query: asked } = services.store.getState();
+    if (typed === undefined) return undefined;
+    // An earlier text that is still being embedded must not replace this draft.
+    if (search.pendingText !== undefined) updateSearch(services, { pendingText: undefined });
     // A search for similar items has no text either, but emptying the field must clear it.
     const isUnchanged = typed.text === asked.text && asked.itemId === undefined;
     if (!typed.isSent && isUnchanged) return undefined;
-    let isNewest = true;
-    const search = () =>
-      embedTextQuery(config.workload, typed.text, (next) => (isNewest ? setQuery({ store }, next) : undefined));
-    const timer = setTimeout(() => void search(), typed.isSent ? 0 : DEBOUNCE_MS);
-    return () => {
-      isNewest = false;
-      clearTimeout(timer);
-    };
-  }, [store, typed]);
+    const timer = setTimeout(() => void setTextQuery(services, typed.text), typed.isSent ? 0 : DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [services, typed]);
   return [typed?.text, setTyped] as const;
 }

@@ -1,0 +1,25 @@
+/** What the page asks of the worker that embeds texts. A method that fails rejects with a sentence for the user. */
+import type { EmbedderName } from "../../model/protocol/dataset.ts";
+import type { Recognition, RecognitionSample } from "./recognition.ts";
+import type { TextEmbedding } from "./textEmbedder.ts";
+import type { EmbeddedFile, TextFile } from "./textFile.ts";
+
+/** `share` runs from 0 to 1 in each step. */
+export type EmbeddingProgress =
+  | { readonly step: "model"; readonly share: number }
+  | { readonly step: "texts"; readonly share: number; readonly secondsLeft: number | undefined };
+
+export type OnEmbeddingProgress = (progress: EmbeddingProgress) => void;
+
+export interface EmbeddingApi {
+  /** Says why this site cannot supply the model, without downloading it. */
+  findModelProblem(): Promise<string | undefined>;
+  embedFile(file: TextFile, embedder: EmbedderName, onProgress: OnEmbeddingProgress): Promise<EmbeddedFile>;
+  embedWithModel(text: string): Promise<TextEmbedding>;
+  recognize(samples: readonly RecognitionSample[], onProgress: OnEmbeddingProgress): Promise<Recognition>;
+}
+
+export interface EmbeddingService extends EmbeddingApi {
+  /** Rejects all pending calls and frees the model's memory. The next call starts a new worker. */
+  cancel(): void;
+}

@@ -1,0 +1,147 @@
+/** The part of the import's preview that decides how typed texts are embedded. */
+import { type ReactNode, useEffect, useState } from "react";
+import { errorMessage } from "../../../../base/formatText.ts";
+import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
+import type { Recognition } from "../../../../data/texts/recognition.ts";
+import { EMBEDDERS, hasWords } from "../../../../data/texts/textEmbedder.ts";
+import type { TextFile } from "../../../../data/texts/textFile.ts";
+import { formatCount } from "../../../store/format.ts";
+import { Button } from "../../shared/controls/Button.tsx";
+import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
+import { SwitchField } from "../../shared/controls/SwitchField.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { describeSample } from "./readingRemedies.ts";
+import type { FileImport } from "./useFileImport.ts";
+
+/** The model embeds this many short texts in about a minute. */
+const SUGGESTED_SAMPLE_ROWS = 2_000;
+
+const MODEL = EMBEDDERS.minilm.label;
+const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB) and runs in your browser.`;
+
+const EMBEDDER_CHOICES = [
+  { value: "lexical", label: "Words" },
+  { value: "minilm", label: "Meaning" },
+] as const;
+
+/** Says how to get the model if this site does not have it. */
+function ModelNote({
+  isWanted,
+  failure,
+}: {
+  readonly isWanted: boolean;
+  readonly failure?: string | undefined;
+}): ReactNode {
+  const { embeddingService } = useServices();
+  const [found, setFound] = useState<{ readonly problem: string | undefined }>();
+  useEffect(() => {
+    const check = async (): Promise<void> =>
+      setFound({ problem: await embeddingService.findModelProblem().catch(errorMessage) });
+    void check();
+    // The user may come back from downloading the model in a terminal.
+    window.addEventListener("focus", check);
+    return () => window.removeEventListener("focus", check);
+  }, [embeddingService]);
+  if (found === undefined || failure !== undefined) return null;
+  return found.problem ?? (isWanted ? MODEL_NOTE : "Choose Meaning to use an embedding model.");
+}
+
+interface FieldsProps {
+  readonly loading: FileImport;
+  /** The error of the last attempt, which the preview shows. */
+  readonly failure: string | undefined;
+}
+
+function SampleOffer({ file, loading }: { readonly file: TextFile; readonly loading: FileImport }): ReactNode {
+  const { choices, readAgain } = loading;
+  const rows = file.ids.length;
+  const every = Math.ceil(rows / SUGGESTED_SAMPLE_ROWS);
+  const smaller = [{ first: SUGGESTED_SAMPLE_ROWS }, ...(choices.sample ? [] : [{ every }])];
+  const samples = every > 1 ? smaller : choices.sample ? [undefined] : [];
+  if (samples.length === 0) return null;
+  return (
+    <div className="line wrap">
+      {every > 1 ? <p className="note">The model may need minutes for {formatCount(rows)} texts.</p> : null}
+      {(loading.hasFile ? samples : []).map((sample) => (
+        <Button key={describeSample(sample)} onClick={() => readAgain({ ...choices, sample })}>
+          {describeSample(sample)}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+export function TextEmbedderFields({ file, loading, failure }: FieldsProps & { readonly file: TextFile }): ReactNode {
+  const { usesModel, setUsesModel } = loading;
+  return (
+    <div className="rows">
+      <div className="line wrap">
+        <span aria-hidden="true">Search by</span>
+        <SegmentedControl
+          label="Search by"
+          value={usesModel ? "minilm" : "lexical"}
+          choices={EMBEDDER_CHOICES}
+          onChoose={(name) => setUsesModel(name === "minilm")}
+        />
+      </div>
+      <p className="note breaks" aria-live="polite">
+        {usesModel ? "" : "The lexical embedder needs no download, but it matches words, not meaning. "}
+        <ModelNote isWanted={usesModel} failure={failure} />
+      </p>
+      <SampleOffer file={file} loading={loading} />
+    </div>
+  );
+}
+
+function describeRecognition({ isRecognized, cosine }: Recognition): string {
+  const similarity = `(similarity ${cosine.toFixed(3)})`;
+  return isRecognized
+    ? `${MODEL} gives the same vectors for the checked texts ${similarity}.`
+    : `${MODEL} gives other vectors for the checked texts ${similarity}. Yours come from another model or from other texts.`;
+}
+
+interface QueryEmbedderProps extends FieldsProps {
+  readonly table: LoadedTable;
+  readonly recognition: Recognition | undefined;
+}
+
+export function QueryEmbedderFields({ table, recognition, loading, failure }: QueryEmbedderProps): ReactNode {
+  const { dimension, queryEmbedder } = table.data;
+  if (queryEmbedder !== undefined)
+    return (
+      <p className="note">
+        These vectors were made by {EMBEDDERS[queryEmbedder].label}, which also embeds typed queries.{" "}
+        {queryEmbedder === "minilm" ? <ModelNote isWanted /> : null}
+      </p>
+    );
+  if (dimension !== EMBEDDERS.minilm.dimension)
+    return (
+      <p className="note">
+        You can search by item but not by text, because the model that made these vectors is not available.
+      </p>
+    );
+  const canCheck = recognition === undefined && table.texts.some(hasWords);
+  return (
+    <div className="rows">
+      <p id="recognition">
+        {recognition === undefined
+          ? `You can search by item, and also by text if ${MODEL} made these vectors.`
+          : describeRecognition(recognition)}
+      </p>
+      {canCheck ? (
+        <Button className="at-start" onClick={() => loading.recognize(table)}>
+          Check with the model
+        </Button>
+      ) : (
+        <SwitchField
+          label={`Embed typed queries with ${MODEL}`}
+          on={loading.usesModel}
+          onChange={loading.setUsesModel}
+        />
+      )}
+      <p className="note breaks">
+        <ModelNote isWanted failure={failure} />
+      </p>
+    </div>
+  );
+}
