@@ -1,8 +1,7 @@
-/** Finds a scenario by the path of its file or by its built-in name, and loads the vector file that it uses. */
+/** Finds a scenario by the path of its file or by its built-in name, and loads the data file that it uses. */
 
 import { readFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
-import { readDataFile } from "../data/dataFile.ts";
+import { dirname } from "node:path";
 import { lessonNames } from "../data/lessons/catalog.ts";
 import { findLessonFile } from "../data/lessons/lessonIndex.ts";
 import { registerLoadedTable } from "../data/loadedDatasets.ts";
@@ -12,12 +11,7 @@ import { builtInNames, builtInScenario } from "../data/scenarios/builtInScenario
 import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
 import type { ParsedWithWarnings } from "../data/scenarios/parsing/lenientJson.ts";
 import { parseScenarioText } from "../data/scenarios/parsing/scenarioText.ts";
-import {
-  describeFileMismatch,
-  describeParsingChange,
-  scenarioDataFile,
-  withLoadedDataset,
-} from "../data/scenarios/requiredDataFile.ts";
+import { scenarioDataFile, withLoadedDataset } from "../data/scenarios/requiredDataFile.ts";
 import {
   checkScenario,
   compileScenario,
@@ -27,9 +21,9 @@ import {
 } from "../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../data/scenarios/schema.ts";
 import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
-import { choicesIn, type RequiredDataset } from "../model/protocol/dataset.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
-import { tryReadFile } from "./readFile.ts";
+import { InputError } from "./exit.ts";
+import { loadScenarioData } from "./scenarioData.ts";
 
 installBundledWordVectors();
 
@@ -50,8 +44,16 @@ export function readScenarioFile(name: string): ParsedWithWarnings<ScenarioFile>
 export async function findScenarioFile(name: string): Promise<ParsedWithWarnings<ScenarioFile>> {
   const file = readScenarioFile(name);
   if (!file.ok) return file;
-  const whole = await loadScenarioVectors(file.value, dirname(name));
-  return whole.ok ? { ...file, value: whole.value } : whole;
+  const wanted = scenarioDataFile(file.value);
+  if (wanted === undefined) return file;
+  try {
+    const { table, warnings } = await loadScenarioData(wanted, dirname(name));
+    registerLoadedTable(table);
+    return { ok: true, value: withLoadedDataset(file.value, table.data), warnings: [...file.warnings, ...warnings] };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { ok: false, problem: `workload.dataset.file: ${wanted.file}: ${error.message}` };
+  }
 }
 
 /** Like {@link findScenarioFile}, but also compiles the scenario. Error messages start with `name`. */
@@ -80,36 +82,4 @@ function readScenarioFromDisk(path: string): ParsedWithWarnings<ScenarioFile> {
   }
   const text = decodeTextFile(bytes);
   return text.ok ? parseScenarioText(text.value) : text;
-}
-
-/** Loads the vector file that the scenario names, if any. Its path is relative to the scenario's folder. */
-async function loadScenarioVectors(scenario: ScenarioFile, folder: string): Promise<ScenarioResult<ScenarioFile>> {
-  const wanted = scenarioDataFile(scenario);
-  return wanted === undefined
-    ? { ok: true, value: scenario }
-    : loadVectorFile(scenario, wanted, resolve(folder, wanted.file));
-}
-
-function datasetError(file: string, why: string): ScenarioResult<ScenarioFile> {
-  return { ok: false, problem: `workload.dataset.file: ${file}: ${why}` };
-}
-
-async function loadVectorFile(
-  scenario: ScenarioFile,
-  wanted: RequiredDataset,
-  path: string,
-): Promise<ScenarioResult<ScenarioFile>> {
-  const { file } = wanted;
-  const bytes = tryReadFile(path);
-  if (typeof bytes === "string") return datasetError(file, bytes);
-  const read = await readDataFile(path, bytes, { ...choicesIn(wanted), wanted: wanted.digest });
-  if (!read.ok) return datasetError(file, read.problem.message);
-  const other = describeFileMismatch(wanted, read.table.data);
-  if (other !== undefined) return datasetError(file, other);
-  const otherwise = describeParsingChange(wanted, read.table.data);
-  for (const note of [read.taken, ...(read.notes ?? []), otherwise]) {
-    if (note !== undefined) console.error(`${file}: ${note}`);
-  }
-  registerLoadedTable(read.table);
-  return { ok: true, value: withLoadedDataset(scenario, read.table.data) };
 }

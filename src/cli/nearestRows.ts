@@ -12,11 +12,14 @@ export interface NearestRows {
   readonly scores: readonly number[];
 }
 
-function rowOf({ vectors, dimension }: VectorTable, row: number): Float32Array {
+type Rows = Pick<VectorTable, "ids" | "texts" | "vectors">;
+
+function rowOf({ ids, vectors }: Rows, row: number): Float32Array {
+  const dimension = vectors.length / ids.length;
   return vectors.subarray(row * dimension, (row + 1) * dimension);
 }
 
-function toItems(table: VectorTable): Item[] {
+function toItems(table: Rows): Item[] {
   const version = { term: term(0), logIndex: logIndex(0) };
   return table.ids.map((id, row) => {
     const name = table.texts[row] ?? "";
@@ -31,7 +34,7 @@ function clampCosine(score: number): number {
 }
 
 /** The `k` rows of `data` that are nearest to each row of `queries`, in the order of the queries. */
-export function findNearestRows(data: VectorTable, queries: VectorTable, k: number): readonly NearestRows[] {
+export function findNearestRows(data: Rows, queries: Rows, k: number): readonly NearestRows[] {
   const items = toItems(data);
   return queries.ids.map((_, row) => {
     const found = findNearest(items, () => items, createEmbedding(rowOf(queries, row)), k);

@@ -3,6 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { extname, join } from "node:path";
 import { type PoolWorker, WorkerPool } from "../host/workerPool.ts";
+import { packEmbeddedTables } from "./embeddedTables.ts";
 import type { Job, JobReply, JobResults } from "./trialMessages.ts";
 
 // In the package, the bundled script of the child process is in the same folder as this one.
@@ -27,6 +28,7 @@ function runInChild<Result>(child: ChildProcess, job: Job): Promise<Result> {
 function startChild<Result>(): PoolWorker<Job, Result> {
   // The pipe tells a child process when this one is gone.
   const child = fork(CHILD_SCRIPT, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
+  for (const table of packEmbeddedTables()) child.send(table);
   return { run: (job) => runInChild(child, job), isAlive: () => child.connected, end: () => child.kill("SIGKILL") };
 }
 

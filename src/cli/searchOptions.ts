@@ -2,12 +2,12 @@
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
 import { choicesIn, type FileChoices, type RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
-import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
+import { invalidFlagError, parseChoiceFlag, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";
 
 export interface SearchOptions {
   readonly file: string;
-  readonly queryFile: string;
+  readonly queries: { readonly file: string } | { readonly texts: readonly string[] };
   readonly k: number;
   readonly json: boolean;
   /** How to parse the data file and, where applicable, the query file. */
@@ -17,10 +17,30 @@ export interface SearchOptions {
 const DEFAULT_K = 10;
 
 export const SEARCH_OPTIONS = {
-  file: { value: "PATH", about: "file of vectors to search (required)" },
-  "query-file": { value: "PATH", about: "file of query vectors (required)" },
+  file: { value: "PATH", about: "file of texts or vectors to search (required)" },
+  query: {
+    value: "TEXT",
+    about: "text to search for; repeat the option or use several lines for several queries",
+    repeats: true,
+  },
+  "query-file": { value: "PATH", about: "file of query texts or vectors, instead of --query" },
   k: { value: "N", about: `neighbours per query, 1 to ${MAX_ROWS}`, default: DEFAULT_K },
   json: { about: "print a JSON array instead of text" },
+  "text-column": {
+    value: "NAME|N",
+    about: "column to embed, by name or number; join several with +",
+    default: "detected",
+  },
+  embedder: {
+    value: "minilm|lexical",
+    about: "embed the file's texts by meaning (English) or by their words",
+    default: "minilm if downloaded, else lexical",
+  },
+  "query-embedder": {
+    value: "minilm|lexical",
+    about: "embedder that made the file's vectors; skips the check of three texts",
+    default: "detected",
+  },
   "id-column": { value: "NAME|N", about: "column that holds the ids, by name or number", default: "detected" },
   "vector-columns": {
     value: "A-B",
@@ -34,16 +54,17 @@ export const SEARCH_OPTIONS = {
 } satisfies CliOptions;
 
 export const SEARCH_HELP = formatHelpPage({
-  usage: `${formatInvocation("search")} --file PATH --query-file PATH [options]`,
+  usage: `${formatInvocation("search")} --file PATH (--query TEXT | --query-file PATH) [options]`,
   about:
-    "Find each query's nearest neighbours by cosine similarity, with the same exact search that the simulated replicas use. File formats include CSV, JSON, NumPy and Parquet.",
+    "Find each query's nearest neighbours by cosine similarity, with the same exact search that the simulated replicas use. File formats include plain text, CSV, JSON, NumPy and Parquet.",
   groups: [{ heading: "Options", options: SEARCH_OPTIONS }],
-  example: `${formatInvocation("search")} --file items.csv --query-file queries.npy --k 3`,
+  example: `${formatInvocation("search")} --file faq.csv --query "I forgot my password"
+${formatInvocation("search")} --file items.csv --query-file queries.npy --k 3`,
   more: `Exit codes
   0  success
   2  invalid input
 
-See docs/reference/cli.md for the output, and docs/guides/own-embeddings.md for the file formats.`,
+See docs/reference/cli.md for the output, and docs/guides/own-texts.md and docs/guides/own-embeddings.md for the file formats.`,
 });
 
 function parseSeparator(given: string | undefined): string | undefined {
@@ -61,21 +82,37 @@ function parseSample(given: string | undefined): RowSample | undefined {
   return which === "first" ? { first: Number(digits) } : { every: Number(digits) };
 }
 
+function parseQueries(text: string | undefined, file: string | undefined): SearchOptions["queries"] {
+  if (text !== undefined && file !== undefined) throw new InputError("Give either --query or --query-file, not both.");
+  if (text !== undefined) return { texts: text.split("\n") };
+  if (file !== undefined) return { file };
+  throw new InputError(`--query or --query-file is missing: give a text, or a file of queries${HELP_ADVICE}`);
+}
+
 /** The options in the command line of `search`. Throws an {@link InputError}. */
 export function readSearchOptions(args: readonly string[]): SearchOptions {
   const { values } = readArguments(args, SEARCH_OPTIONS);
-  const { file, "query-file": queryFile, json = false } = values;
-  if (file === undefined) throw new InputError(`--file is missing: give the file of vectors to search${HELP_ADVICE}`);
-  if (queryFile === undefined)
-    throw new InputError(`--query-file is missing: give the file of query vectors${HELP_ADVICE}`);
+  const { file, json = false } = values;
+  if (file === undefined)
+    throw new InputError(`--file is missing: give the file of texts or vectors to search${HELP_ADVICE}`);
+  const queries = parseQueries(values.query, values["query-file"]);
+  for (const flag of ["vector-columns", "query-embedder"] as const) {
+    if (values.embedder !== undefined && values[flag] !== undefined)
+      throw new InputError(
+        `--embedder embeds the file's texts, but --${flag} uses its vectors: give only one of them.`,
+      );
+  }
   const k = parseDigitsFlag(values, "k", 1, MAX_ROWS) ?? DEFAULT_K;
   const choices = choicesIn({
     idColumn: values["id-column"],
     vectorColumns: values["vector-columns"],
+    textColumn: values["text-column"],
+    embedder: parseChoiceFlag(values, "embedder", ["minilm", "lexical"]),
+    queryEmbedder: parseChoiceFlag(values, "query-embedder", ["minilm", "lexical"]),
     separator: parseSeparator(values.separator),
     encoding: values.encoding,
     sample: parseSample(values.sample),
     leavesOutNonFinite: values["leave-out-non-finite"],
   });
-  return { file, queryFile, k, json, choices };
+  return { file, queries, k, json, choices };
 }

@@ -4,6 +4,7 @@ import { errorMessage } from "../base/formatText.ts";
 import { runTrial } from "../data/drill/runTrial.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
+import { receiveEmbeddedTable, type TableMessage } from "./embeddedTables.ts";
 import type { PreparedExperiment, Trial } from "./experiments/experiment.ts";
 import { getExperiment } from "./experiments/registry.ts";
 import type { Job, JobReply, JobResults, TrialBatch } from "./trialMessages.ts";
@@ -38,6 +39,7 @@ new Worker(parentWatchdogSource, { eval: true }).unref();
 
 installBundledWordVectors();
 installFastestKernel();
-process.on("message", async (job: Job) => {
-  process.send?.(await runJob(job));
+process.on("message", async (message: Job | TableMessage) => {
+  if (message.kind === "table") receiveEmbeddedTable(message);
+  else process.send?.(await runJob(message));
 });

@@ -4,6 +4,7 @@ import { baseName, type DataFileOptions, type DataFileResult } from "./fileReadi
 import { digestOfBytes, digestOfTable } from "./loadedDatasets.ts";
 import { readVectors } from "./readers/readVectors.ts";
 import { formatReadProblem, type VectorReadOptions } from "./readers/vectorTable.ts";
+import { isSavedVectorFile, readSavedVectors } from "./texts/savedVectors.ts";
 
 /**
  * Reads a vector file. If the result does not match the digest `wanted` by a saved run, retries with the parsing rules
@@ -14,6 +15,7 @@ export async function readDataFile(
   bytes: Uint8Array,
   { wanted, ...choices }: VectorReadOptions & DataFileOptions,
 ): Promise<DataFileResult> {
+  if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, choices.onProgress);
   const now = await readTable(name, bytes, choices);
   if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
   let found = now;
@@ -43,7 +45,7 @@ async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOpt
     dimension,
     ...choicesIn(choices),
   };
-  const { taken, columns, notes } = read;
+  const { taken, columns, notes, doubt } = read;
   return {
     ok: true,
     table: { data, ...content },
@@ -51,5 +53,6 @@ async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOpt
     ...(taken === undefined ? {} : { taken }),
     ...(columns === undefined ? {} : { columns }),
     ...(notes === undefined ? {} : { notes }),
+    ...(doubt === undefined ? {} : { doubt }),
   };
 }

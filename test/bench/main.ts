@@ -3,10 +3,11 @@
  * ratios on one machine, never by absolute times. Optional arguments:
  *
  * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`,
- *   `drill-200`: run only these benchmarks.
+ *   `drill-200`, `texts`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
+ * - `texts-against MODULE`: compare the speed of embedding texts with a reference module.
  * - `loading DIST...`: compare the loading cost of builds.
  * - `frames DIST...`: compare the CPU time per frame of builds.
  * - `numbers DIST`: measure the cost of dragging each what-if value in the lessons.
@@ -28,6 +29,7 @@ import { benchmarkPage } from "./page.ts";
 import { benchmarkPhones } from "./phones.ts";
 import { benchmarkSeeking } from "./scrubbing.ts";
 import { benchmarkSearch } from "./search.ts";
+import { benchmarkTextEmbedding } from "./textEmbedding.ts";
 import { benchmarkWhatIf } from "./whatIf.ts";
 
 const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>> = {
@@ -38,6 +40,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   page: benchmarkPage,
   seek: benchmarkSeeking,
   search: benchmarkSearch,
+  texts: benchmarkTextEmbedding,
   hnsw: benchmarkHnsw,
   map: benchmarkEmbeddingMap,
   link: benchmarkLinkSize,
@@ -56,6 +59,7 @@ const ofFolders =
     : new Map([
         ["against", () => benchmarkAgainstCheckout(other)],
         ["drill-against", () => benchmarkDrillAgainst(other)],
+        ["texts-against", () => benchmarkTextEmbedding(other)],
         ["loading", () => benchmarkLoading(folders)],
         ["frames", () => benchmarkFrames(folders)],
         ["numbers", () => benchmarkWhatIf(other)],
@@ -67,6 +71,7 @@ if (unknown.length > 0) {
     ...Object.keys(parts),
     "against DIR",
     "drill-against DIR",
+    "texts-against MODULE",
     "loading DIST...",
     "frames DIST...",
     "numbers DIST",

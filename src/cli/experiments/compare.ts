@@ -4,6 +4,7 @@ import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
 import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparisonSummary.ts";
 import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
+import { scenarioDataFile } from "../../data/scenarios/requiredDataFile.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 import { InputError } from "../exit.ts";
@@ -127,6 +128,15 @@ function serialiseInputs(file: ScenarioFile): string {
   return JSON.stringify({ ...file, workload: { ...workload, dataset: workload.dataset.digest } });
 }
 
+/** The file is loaded before the settings apply, so every case would silently run with the same vectors. */
+function checkSameTexts(original: ScenarioFile, changed: ScenarioFile): void {
+  const [before, after] = [scenarioDataFile(original), scenarioDataFile(changed)];
+  for (const key of ["embedder", "textColumn"] as const) {
+    if (after !== undefined && after[key] !== before?.[key])
+      throw new InputError(`--set cannot change workload.dataset.${key}. Write one scenario for each value.`);
+  }
+}
+
 async function open(name: string | undefined, combinations: Combinations): Promise<PreparedExperiment> {
   if (name === undefined)
     throw new InputError("compare: no scenario is given. Name a file or a built-in scenario, as in compare two-am");
@@ -140,6 +150,7 @@ async function open(name: string | undefined, combinations: Combinations): Promi
   const cases = combinations.map((settings, at) => {
     const changed = applySweptSettings(found.value, settings);
     if (!changed.ok) throw new InputError(`${name} with these settings: ${changed.problem}`);
+    checkSameTexts(found.value, changed.value);
     // Compiling here rejects incompatible settings before any trial runs.
     for (const warning of new Set(compileForSeed(changed.value, 0).warnings)) {
       warned.push({ label: present(told[at], "a case").label, text: warning });

@@ -2,6 +2,7 @@
 import {
   choicesIn,
   type DatasetName,
+  findTextEmbedder,
   type ImportedDataset,
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
@@ -53,13 +54,15 @@ function sizeOf({ rows, dimension }: RequiredDataset): string | undefined {
 }
 
 /** True if `data` comes from the wanted file: by the digest of its bytes, or in legacy runs by its name and size. */
-function isSameFile(wanted: RequiredDataset, data: ImportedDataset): boolean {
+function isSameFile(wanted: RequiredDataset, data: RequiredDataset): boolean {
   if (wanted.fileDigest !== undefined) return wanted.fileDigest === data.fileDigest;
   return wanted.bytes === data.bytes && wanted.file === data.file;
 }
 
-/** Returns an error only if both the file and its vectors differ from those that the run was made with. */
-export function describeFileMismatch(wanted: RequiredDataset, data: ImportedDataset): string | undefined {
+/** Returns an error if the embedder differs from the run's, or if both the file and its vectors do. */
+export function describeFileMismatch(wanted: RequiredDataset, data: RequiredDataset): string | undefined {
+  if (wanted.embedder !== undefined && wanted.embedder !== findTextEmbedder(data))
+    return `${data.file} was not embedded with "${wanted.embedder}", which this run needs.`;
   if (wanted.digest === undefined || wanted.digest === data.digest || isSameFile(wanted, data)) return undefined;
   const [before, now] = [sizeOf(wanted), sizeOf(data)];
   const differs = before === undefined || before === now ? "its contents differ" : `it is ${now} instead of ${before}`;

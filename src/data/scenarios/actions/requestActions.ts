@@ -157,7 +157,7 @@ function isStableUnicode(...texts: readonly string[]): boolean {
  */
 function textReproducesVector({ values, payload }: Put, { embedding }: RunConfig["workload"]): boolean {
   if (embedding !== undefined && payload.kind === "product") return false;
-  // The vector of a loaded row cannot be made from text, because the model that made it is not here.
+  // Commands on imported rows carry their vectors, so that a replay needs no embedder.
   if (payload.kind === "row") return false;
   const texts = payload.kind === "colour" ? [payload.hex] : [payload.description, payload.category];
   if (!isStableUnicode(payload.name, ...texts)) return false;
@@ -193,6 +193,7 @@ function queryReproducesVector(
   values: Float32Array,
   { dataset, embedding }: RunConfig["workload"],
 ): boolean {
+  if (isImportedDataset(dataset)) return false;
   if ((embedding !== undefined && dataset === "products") || !isStableUnicode(text)) return false;
   const embedded = embedQuery(dataset, text);
   return embedded.ok && deepEqual(embedded.vector, values);

@@ -28,9 +28,11 @@ const sample = z.union(
   },
 );
 
+const embedder = z.optional(oneOf(["minilm", "lexical"]));
+
 /**
- * A vector file as the data set. App-written scenarios record its size and digests; otherwise the file is read to find
- * them.
+ * A file of vectors or texts as the data set. App-written scenarios record its size and digests; otherwise the file is
+ * read to find them.
  */
 const dataFile = strictRecord({
   /** Name of the file. For the command line, a path relative to the scenario's folder. */
@@ -42,12 +44,25 @@ const dataFile = strictRecord({
   dimension: z.optional(integerWithin(1, MAX_DIMENSION)),
   idColumn: z.optional(nonEmptyString),
   vectorColumns: z.optional(nonEmptyString),
+  textColumn: z.optional(nonEmptyString),
+  embedder,
+  queryEmbedder: embedder,
   /** The character between the cells of a text file. A space stands for any number of spaces and tabs. */
   separator: z.optional(z.string().check(z.regex(/^.$/s, "must be one character"))),
   encoding: z.optional(nonEmptyString),
   sample: z.optional(sample),
   leavesOutNonFinite: z.optional(z.boolean()),
-});
+}).check(
+  // In a file of vectors, `textColumn` only chooses the rows' labels.
+  z.refine(
+    (file) => !file.textColumn || (file.embedder ?? file.queryEmbedder ?? file.vectorColumns ?? file.digest),
+    '"textColumn" needs "embedder": "minilm" or "lexical".',
+  ),
+  z.refine(
+    (file) => !file.embedder || (file.queryEmbedder ?? file.embedder) === file.embedder,
+    '"queryEmbedder" differs from "embedder". Remove it.',
+  ),
+);
 
 export type DataFile = z.infer<typeof dataFile>;
 

@@ -1,0 +1,41 @@
+/** Embeds a file's texts for a command, and reports on standard error. */
+import { formatCount } from "../base/formatText.ts";
+import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
+import { describeCutTexts, embedTextFile, type TextFile } from "../data/texts/textFile.ts";
+import { reportProblem } from "./exit.ts";
+
+const PROGRESS_INTERVAL_MS = 500;
+
+export function printNotes(name: string, notes: readonly (string | undefined)[]): void {
+  for (const note of notes) if (note !== undefined) reportProblem(`${name}: ${note}`);
+}
+
+/** Returns a function that shows progress on one line of a terminal, and clears the line after the last text. */
+export function createProgressLine(
+  total: number,
+  terminal: { readonly isTTY?: boolean; write(text: string): unknown } = process.stderr,
+  clock: () => number = Date.now,
+): (doneCount: number) => void {
+  const start = clock();
+  let shownAt = start;
+  return (doneCount) => {
+    if (terminal.isTTY !== true) return;
+    if (doneCount === total) terminal.write("\r\x1b[K");
+    else if (clock() - shownAt >= PROGRESS_INTERVAL_MS) {
+      shownAt = clock();
+      const seconds = Math.ceil(((shownAt - start) * (total - doneCount)) / doneCount / 1_000);
+      const left = seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
+      terminal.write(`\rEmbedded ${formatCount(doneCount)} of ${formatCount(total)} texts, about ${left} left\x1b[K`);
+    }
+  };
+}
+
+export async function embedTexts(
+  file: Pick<TextFile, "source" | "ids" | "texts">,
+  embedder: TextEmbedder,
+): Promise<LoadedTable> {
+  const { table, cutCount } = await embedTextFile(file, embedder, createProgressLine(file.texts.length));
+  printNotes(file.source.file, [describeCutTexts(cutCount)]);
+  return table;
+}

@@ -1,0 +1,77 @@
+/** Reads the files of `search`, and words their notes and problems in terms of its options. */
+import { readDataFile } from "../data/dataFile.ts";
+import type { DataFileOptions, DataFileResult, ImportResult } from "../data/fileReading.ts";
+import { readImportFile } from "../data/importFile.ts";
+import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { ReadProblem, VectorReadOptions } from "../data/readers/vectorTable.ts";
+import type { TextFile } from "../data/texts/textFile.ts";
+import type { FileChoices } from "../model/protocol/dataset.ts";
+import { printNotes } from "./embedTexts.ts";
+import { InputError, warn } from "./exit.ts";
+import { tryReadFile } from "./readFile.ts";
+
+/** A file that can be parsed in several ways. Its bytes are read only once, because it may be a pipe. */
+export interface SearchFile {
+  readonly path: string;
+  read(options: VectorReadOptions & DataFileOptions): Promise<ImportResult>;
+  readVectors(choices: FileChoices): Promise<DataFileResult>;
+  readQueryVectors(choices: FileChoices, dimension: number | undefined): Promise<DataFileResult>;
+}
+
+export function openSearchFile(path: string): SearchFile {
+  const bytes = tryReadFile(path);
+  if (typeof bytes === "string") throw new InputError(`${path} ${bytes}`);
+  return {
+    path,
+    read: (options) => readImportFile(path, bytes, options),
+    readVectors: (choices) => readDataFile(path, bytes, choices),
+    // Each query needs an answer, so the options that omit rows do not apply.
+    async readQueryVectors({ idColumn, vectorColumns, separator, encoding }, dimension) {
+      const options = { idColumn, vectorColumns, separator, encoding, dimension, queries: true };
+      const read = await readDataFile(path, bytes, options);
+      // A file that was saved with vectors ignores all options.
+      if (!read.ok || dimension === undefined || read.table.data.dimension === dimension) return read;
+      const message = `The queries have ${read.table.data.dimension} numbers; the data has ${dimension} in every row.`;
+      return { ok: false, problem: { message } };
+    },
+  };
+}
+
+/** A sentence with the options that would make the file readable; empty if there are none. */
+function suggestOptions({
+  message,
+  columns,
+  samples = [],
+  canLeaveOut = false,
+  wantsEncoding = false,
+  hasTexts,
+}: ReadProblem): string {
+  if (wantsEncoding) return " Specify the encoding with --encoding NAME.";
+  if (hasTexts && !canLeaveOut && samples.length === 0 && !message.startsWith("--"))
+    return " To search the file's texts, use --query TEXT, and --text-column NAME to choose their column.";
+  if (columns !== undefined && !message.startsWith("--")) return " Choose the column with --vector-columns NAME.";
+  if (canLeaveOut) return " Use --leave-out-non-finite to skip such rows.";
+  if (samples.length === 0) return "";
+  const options = samples.map((sample) =>
+    "first" in sample ? `--sample first:${sample.first}` : `--sample every:${sample.every}`,
+  );
+  return ` Use ${options.join(" or ")} to read part of the file.`;
+}
+
+/** Prints how the file was read, or throws its problem. */
+export function acceptVectors({ path }: SearchFile, read: DataFileResult): LoadedTable {
+  if (!read.ok) throw new InputError(`${path}: ${read.problem.message}${suggestOptions(read.problem)}`);
+  const { table, taken, notes = [], doubt } = read;
+  printNotes(path, [taken, ...notes]);
+  if (doubt !== undefined) {
+    const column = doubt.textColumn === undefined ? "NAME" : JSON.stringify(doubt.textColumn);
+    warn([`${path}: ${doubt.message} To search by text instead, add --text-column ${column}.`]);
+  }
+  return table;
+}
+
+export function acceptFile(file: SearchFile, read: ImportResult): LoadedTable | TextFile {
+  if (!("textFile" in read)) return acceptVectors(file, read);
+  printNotes(file.path, [read.textFile.taken, ...read.textFile.notes]);
+  return read.textFile;
+}

@@ -1,0 +1,110 @@
+/** Turns the items and the queries of `search` into vectors. Both are validated before anything is embedded. */
+import type { LoadedTable } from "../data/loadedDatasets.ts";
+import { EMBEDDERS, hasWords } from "../data/texts/textEmbedder.ts";
+import type { TextFile } from "../data/texts/textFile.ts";
+import type { EmbedderName, FileChoices } from "../model/protocol/dataset.ts";
+import { isModelPresent, loadEmbedder } from "./embedders.ts";
+import { embedTexts } from "./embedTexts.ts";
+import { InputError } from "./exit.ts";
+import { findQueryEmbedder } from "./searchEmbedder.ts";
+import { acceptFile, acceptVectors, openSearchFile, type SearchFile } from "./searchFiles.ts";
+import type { SearchOptions } from "./searchOptions.ts";
+
+export interface SearchInputs {
+  readonly items: LoadedTable;
+  readonly queries: LoadedTable;
+  /** Undefined if nothing was embedded. */
+  readonly embedder?: EmbedderName;
+  /** True if the lexical embedder was used only because the model is missing. */
+  readonly lacksModel?: boolean;
+}
+
+type QueryTexts = Pick<TextFile, "source" | "ids" | "texts">;
+
+function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
+  const empty = texts.findIndex((text) => !hasWords(text));
+  if (empty >= 0) throw new InputError(`${name}: query ${empty + 1} has no letters or digits to search for.`);
+  return { source: { file: name, bytes: 0 }, ids: texts, texts };
+}
+
+/** A file that was saved with vectors keeps them, unless the user asks for another embedder. */
+async function readItems(file: SearchFile, choices: FileChoices): Promise<LoadedTable | TextFile> {
+  const read = await file.read(choices);
+  if (!read.ok && choices.embedder !== undefined) {
+    const vectors = await file.readVectors({ ...choices, embedder: undefined });
+    if (vectors.ok && !vectors.table.texts.some(hasWords))
+      throw new InputError(
+        `${file.path}: ${read.problem.message} To name the model that made the file's vectors, use --query-embedder instead of --embedder.`,
+      );
+  }
+  const isOther =
+    choices.embedder !== undefined && "table" in read && read.table.data.queryEmbedder !== choices.embedder;
+  return acceptFile(file, isOther ? await file.read({ ...choices, content: "texts" }) : read);
+}
+
+async function prepareTextSearch(file: SearchFile, texts: QueryTexts, choices: FileChoices): Promise<SearchInputs> {
+  const content = await readItems(file, choices);
+  if ("vectors" in content) {
+    const embedder = await findQueryEmbedder(file.path, content, choices.queryEmbedder);
+    return { items: content, queries: await embedTexts(texts, embedder), embedder: embedder.name };
+  }
+  const lacksModel = choices.embedder === undefined && !isModelPresent();
+  const embedder = await loadEmbedder(choices.embedder ?? (lacksModel ? "lexical" : "minilm"));
+  const queries = await embedTexts(texts, embedder);
+  return { items: await embedTexts(content, embedder), queries, embedder: embedder.name, lacksModel };
+}
+
+/** Returns undefined for a file of vectors. With `prefersTexts`, a file that has both gives its texts. */
+async function readQueryTexts(
+  file: SearchFile,
+  { textColumn, separator, encoding }: FileChoices,
+  prefersTexts: boolean,
+): Promise<QueryTexts | undefined> {
+  const options = { separator, encoding, queries: true };
+  let read = await file.read({ ...options, textColumn });
+  // The option is meant for the items, so the queries need not have that column.
+  if (!read.ok && textColumn !== undefined && read.problem.columns?.includes(textColumn) !== true)
+    read = await file.read(options);
+  if ("table" in read && !(prefersTexts && read.table.texts.every(hasWords))) return undefined;
+  return toQueryTexts(file.path, acceptFile(file, read).texts);
+}
+
+async function embedForQueryVectors(
+  file: SearchFile,
+  queryFile: SearchFile,
+  choices: FileChoices,
+): Promise<SearchInputs> {
+  const { embedder } = choices;
+  if (embedder === undefined)
+    throw new InputError(
+      `${queryFile.path} has vectors, but ${file.path} has texts. Search with --query TEXT, or name the model of the query vectors with --embedder.`,
+    );
+  const queries = acceptVectors(queryFile, await queryFile.readQueryVectors(choices, EMBEDDERS[embedder].dimension));
+  const content = await readItems(file, choices);
+  const items = "vectors" in content ? content : await embedTexts(content, await loadEmbedder(embedder));
+  return { items, queries, embedder };
+}
+
+/** Two files that can be read as vectors are searched as vectors, unless an option asks for texts. */
+async function prepareByContent(file: SearchFile, queryFile: SearchFile, choices: FileChoices): Promise<SearchInputs> {
+  const items = await file.readVectors(choices);
+  const queries = await queryFile.readQueryVectors(choices, items.ok ? items.table.data.dimension : undefined);
+  if (!items.ok || !queries.ok) {
+    const mayHaveTexts = [items, queries].some((read) => !read.ok && read.problem.hasTexts);
+    const texts = mayHaveTexts ? await readQueryTexts(queryFile, choices, false) : undefined;
+    if (texts !== undefined) return prepareTextSearch(file, texts, choices);
+  }
+  return { items: acceptVectors(file, items), queries: acceptVectors(queryFile, queries) };
+}
+
+export async function prepareSearch({ file: path, queries, choices }: SearchOptions): Promise<SearchInputs> {
+  const file = openSearchFile(path);
+  if ("texts" in queries) return prepareTextSearch(file, toQueryTexts("--query", queries.texts), choices);
+  const queryFile = openSearchFile(queries.file);
+  const { embedder, textColumn, vectorColumns, queryEmbedder } = choices;
+  const embedsItems =
+    embedder !== undefined || (textColumn !== undefined && (vectorColumns ?? queryEmbedder) === undefined);
+  if (!embedsItems) return prepareByContent(file, queryFile, choices);
+  const texts = await readQueryTexts(queryFile, choices, true);
+  return texts === undefined ? embedForQueryVectors(file, queryFile, choices) : prepareTextSearch(file, texts, choices);
+}

@@ -1,0 +1,118 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { saveWithVectors } from "../../src/data/texts/savedVectors.ts";
+import { lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
+import { embedTextFile } from "../../src/data/texts/textFile.ts";
+import { type CliResult, runCommand } from "../support/commandLine.ts";
+import { MODEL_SKIP_REASON } from "../support/realModel.ts";
+import { createTextFolder, hideModel } from "./textHelpers.ts";
+
+const { table } = await embedTextFile(
+  { source: { file: "a", bytes: 0 }, ids: ["a", "b"], texts: ["my refund", "my password"] },
+  lexicalEmbedder,
+);
+const saved = await saveWithVectors(table).blob.text();
+const FILES = {
+  "queries.txt": "my refund, please\nreset password\nmy refund, please\n",
+  "saved.jsonl": saved,
+  "unnamed.jsonl": saved.replaceAll('"replicascope_embedder":"lexical",', ""),
+  "lexical.json": JSON.stringify([[...table.vectors.subarray(0, 256)]]),
+  "bare.json": JSON.stringify([Array.from({ length: 384 }, (_, at) => Math.sin(at))]),
+  "small.jsonl": '{"id":"a","text":"Green tea","embedding":[0.6,-0.8,0.1]}\n',
+  "long.txt": `A short text about tea.\n${"Many more words follow. ".repeat(80)}\n`,
+  "empty.txt": "",
+};
+
+function search(args: string): Promise<CliResult> {
+  return runCommand("search", `--k 1 --file ${args}`.split(" "), createTextFolder(FILES));
+}
+
+async function expectFound(args: string, embedder: string, ids: readonly string[]): Promise<void> {
+  const { code, out, err } = await search(`${args} --json`);
+  expect(code, err).toBe(0);
+  expect(JSON.parse(out)).toMatchObject(ids.map((id) => ({ ids: [id], embedder })));
+}
+
+async function expectRefusal(args: string, message: RegExp): Promise<void> {
+  expect(await search(args)).toEqual({ code: 2, out: "", err: expect.stringMatching(message) });
+}
+
+describe("search without the model", () => {
+  beforeEach(() => hideModel());
+
+  it("matches words, and says how to get the model unless lexical was chosen", async () => {
+    const { out, err } = await search("faq.csv --query refund");
+    expect(out).toMatch(/^Embedder: lexical.*\nQuery 1: "refund"\n {2}0\.\d{6} {2}refund {2}"When will/);
+    expect(err).toContain("replicascope model");
+    expect((await search("faq.csv --query refund --embedder lexical")).err).not.toContain("replicascope model");
+  });
+
+  it.each([
+    ["faq.csv --query refund --query password", ["refund", "password"]],
+    ["faq.csv --query parcels --text-column answer", ["delivery"]],
+    ["faq.csv --query-file queries.txt", ["refund", "password", "refund"]],
+    [
+      "faq.csv --query-file queries.txt --text-column question+answer --id-column id --separator , --sample first:2",
+      ["refund", "password", "refund"],
+    ],
+    ["faq.csv --query-file faq.csv --text-column answer", ["password", "refund", "delivery"]],
+    ["faq.csv --query-file lexical.json --embedder lexical", ["refund"]],
+    ["saved.jsonl --query-file queries.txt", ["a", "b", "a"]],
+    ["unnamed.jsonl --query password", ["b"]],
+    ["small.jsonl --query tea --embedder lexical", ["a"]],
+  ])("answers %s", (args, ids) => expectFound(args, "lexical", ids));
+
+  it.each([
+    ["faq.csv --query tea --embedder minilm", /is missing: download/],
+    ["saved.jsonl --query tea --embedder minilm", /is missing: download/],
+    ["faq.csv --query ?! --embedder minilm", /^--query: query 1 has no letters/],
+    ["faq.csv --query-file empty.txt --embedder minilm", /^empty.txt: The file is empty/],
+    ["faq.csv --query-file empty.txt", /^empty.txt: The file is empty/],
+    ["faq.csv --query-file lexical.json --embedder minilm", /has 256 numbers; the data has 384/],
+    ["faq.csv --query-file lexical.json", /--query TEXT/],
+    ["faq.csv --query tea --text-column title", /title.*question/],
+    ["faq.csv --query tea --query-file queries.txt", /not both/],
+    ["faq.csv --query tea --embedder lexical --vector-columns 2", /only one of them/],
+    ["small.jsonl --query tea", /have 3 numbers, so they are not from all-MiniLM-L6-v2.*--embedder/],
+    ["small.jsonl --query-file saved.jsonl", /256 numbers; the data has 3/],
+    ["bare.json --query tea", /no texts.*--query-embedder minilm/],
+    ["bare.json --query tea --embedder minilm", /--query-embedder/],
+    ["bare.json --query tea --query-embedder lexical", /have 384 numbers/],
+  ])("refuses %s", expectRefusal);
+
+  it("reports a damaged model instead of matching words", async () => {
+    hideModel({ "tokenizer.json": "{" });
+    await expectRefusal("faq.csv --query tea", /The model's file/);
+  });
+
+  it("embeds the names in a price list for a text query", async () => {
+    const { out, err } = await search("prices.csv --query broom");
+    expect(out).toContain('"Wooden broom"');
+    expect(err).toMatch(/Embedded texts: "name".*price, rating/s);
+  });
+
+  it("keeps the numeric result for a price list, with a warning whose advice works", async () => {
+    const { out, err } = await search("prices.csv --query-file prices.csv");
+    expect(out).toMatch(/^Row 1 of the queries:\n {2}1\.000000 /);
+    expect(err).toMatch(/Warning: prices.csv: .*--text-column "name"/);
+    const advised = await search("prices.csv --query-file prices.csv --text-column name");
+    expect(advised.out).toContain('Query 1: "Mango pickle"');
+  });
+});
+
+describe.skipIf(MODEL_SKIP_REASON !== undefined)("search with the model", { timeout: 120_000 }, () => {
+  it.each([
+    ["faq.csv --query shipping", ["delivery"]],
+    ["all-MiniLM-L6-v2.jsonl --query login", ["password"]],
+    ["all-MiniLM-L12-v2.jsonl --query password --query-embedder minilm", ["password"]],
+    ["bare.json --query tea --query-embedder minilm", ["0"]],
+  ])("answers %s", (args, ids) => expectFound(args, "minilm", ids));
+
+  it("does not mistake all-MiniLM-L12-v2 for its own model", () =>
+    expectRefusal("all-MiniLM-L12-v2.jsonl --query login", /do not match all-MiniLM-L6-v2.*--query-embedder/));
+
+  it("counts cut texts, and says that the model is for English", async () => {
+    const { out, err } = await search("long.txt --query tea");
+    expect(out).toMatch(/^Embedder: minilm.*English/);
+    expect(err).toContain("1 long text was cut");
+  });
+});
