@@ -1,4 +1,6 @@
 // The built files stay within their download budgets. Sizes are read from disk, so timing cannot change them.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { DOWNLOAD_BUDGETS_KB, listDownloadFiles, measureDownloadKb } from "../support/downloadSizes.ts";
 import { leader, pause, replica } from "./appDriver.ts";
@@ -13,6 +15,20 @@ for (const download of ["firstDownload", "controls", "fonts", "phonePage", "phon
 
 test("the phones' worker is one script", () => {
   expect(listDownloadFiles(dist, "phoneWorker")).toHaveLength(1);
+});
+
+test("the model's runtime is in one chunk of the page and one of the command, with one wasm file and its licence", () => {
+  const files = readdirSync(dist, { recursive: true, encoding: "utf8" }).sort();
+  const read = (file: string): string => readFileSync(join(dist, file), "utf8");
+  expect(files.filter((file) => file.endsWith(".wasm"))).toHaveLength(1);
+  expect(files.filter((file) => /\.(js|html)$/.test(file) && /_OrtRun|WordPiece/.test(read(file)))).toEqual([
+    expect.stringMatching(/^assets.modelRuntime-/),
+    expect.stringMatching(/^node.miniLm-/),
+  ]);
+  for (const file of ["LICENSES.md", "node/LICENSES.md"]) {
+    expect(read(file)).toMatch(/## onnxruntime-web [^#]*Microsoft Corporation[^#]*Permission is hereby granted/);
+    expect(read(file)).toMatch(/## @huggingface\/tokenizers [^#]*Apache License/);
+  }
 });
 
 test("the first picture needs exactly the files that count as the first download", async ({ page }) => {

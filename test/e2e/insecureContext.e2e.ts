@@ -1,6 +1,7 @@
 // A lecturer's laptop serves the app over plain HTTP, where browsers disable the APIs that need a secure context.
 
 import type { Page } from "@playwright/test";
+import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 import {
   chooseFromMainMenu,
   leader,
@@ -12,16 +13,17 @@ import {
   waitForAutosave,
 } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
+import { previewFaq, startAndSearchFaq } from "./smallFaq.ts";
 
 const LAPTOP = "http://laptop.test/";
 
 /** Routes the fake host to the server under test, so that no DNS lookup or external request is made. */
-async function serveAsLaptop(page: Page, baseURL: string | undefined): Promise<void> {
-  await page.route(`${LAPTOP}**`, async (route) => {
+async function serveAsLaptop(page: Page, baseURL: string | undefined, address = LAPTOP): Promise<void> {
+  await page.route(`${address}**`, async (route) => {
     const url = route
       .request()
       .url()
-      .replace(LAPTOP, baseURL ?? "");
+      .replace(address, baseURL ?? "");
     await route.fulfill({ response: await route.fetch({ url, maxRetries: 3 }) });
   });
 }
@@ -65,6 +67,19 @@ test("autosave, named saves and copying work over plain HTTP", async ({ page, ba
   await page.goto("about:blank");
   await page.unrouteAll({ behavior: "wait" });
   expect(mishaps.filter((mishap) => !mishap.includes(LAPTOP))).toEqual([]);
+  mishaps.length = 0;
+});
+
+test("the embedding model works over plain HTTP, below a path", async ({ page, baseURL, mishaps }) => {
+  test.info().skip(MODEL_SKIP_REASON !== undefined, MODEL_SKIP_REASON);
+  const address = `${LAPTOP}course/`;
+  await serveAsLaptop(page, baseURL, address);
+  await openPaused(page, `${address}?show=all`);
+  expect(await page.evaluate(() => "caches" in window || "subtle" in crypto)).toBe(false);
+  await startAndSearchFaq(await previewFaq(page), "Meaning");
+  await page.goto("about:blank");
+  await page.unrouteAll({ behavior: "wait" });
+  expect(mishaps.filter((mishap) => !mishap.includes(address))).toEqual([]);
   mishaps.length = 0;
 });
 

@@ -5,8 +5,11 @@ import type { Server } from "node:http";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createPageServer, readPageFiles } from "../../src/cli/pageServer.ts";
+import { SCRIPTS_LOADED } from "../../src/host/workerMessages.ts";
+import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 import { clock, dismiss, expectWorkerCount, search } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
+import { previewFaq, startAndSearchFaq } from "./smallFaq.ts";
 
 test.use({ loadsAhead: true });
 
@@ -107,3 +110,56 @@ test("announces an update after the lesson and applies it on reload", { tag: "@l
   await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
   expect(await first()).toContain("newer");
 });
+
+/** Records at the server, which also sees the requests of the service worker. */
+function recordModelDownloads(): readonly string[] {
+  const downloads: string[] = [];
+  server.on("request", ({ method, url = "" }) => {
+    if (method === "GET" && /model|\.wasm$/.test(url)) downloads.push(url);
+  });
+  return downloads;
+}
+
+test("downloads neither the model nor its runtime for a visit or a search by words", async ({ page }) => {
+  const address = await serve(built);
+  const downloads = recordModelDownloads();
+  await page.addInitScript((message) => {
+    window.Worker = class extends Worker {
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
+        this.addEventListener("message", ({ data }) => {
+          if (options?.name === "reserve" && data === message) document.body.dataset.spare = "ready";
+        });
+      }
+    };
+  }, SCRIPTS_LOADED);
+  await visit(page, new URL("?show=all", address));
+  await expect(page.locator("body")).toHaveAttribute("data-spare", "ready");
+  await startAndSearchFaq(await previewFaq(page), "Words");
+  expect(downloads).toEqual([]);
+});
+
+for (const isUpdated of [false, true]) {
+  const title = `keeps a model that was used for offline use${isUpdated ? ", also after an update" : ""}`;
+  test(title, { tag: isUpdated ? "@long" : [] }, async ({ page, context }) => {
+    test.info().skip(MODEL_SKIP_REASON !== undefined, MODEL_SKIP_REASON);
+    const address = await serve(built);
+    const downloads = recordModelDownloads();
+    await visit(page, new URL("?show=all", address));
+    await startAndSearchFaq(await previewFaq(page), "Meaning");
+    expect(downloads.filter((url) => !url.endsWith(".js"))).toHaveLength(3);
+    await endServer();
+    if (isUpdated) {
+      await serve(buildFakeUpdate(), Number(address.port));
+      await page.evaluate(async () => {
+        const { serviceWorker } = navigator;
+        const changed = new Promise((resolve) => serviceWorker.addEventListener("controllerchange", resolve));
+        await Promise.all([changed, (await serviceWorker.ready).update()]);
+      });
+      await endServer();
+    }
+    await (await context.newCDPSession(page)).send("Network.clearBrowserCache");
+    await page.reload();
+    await startAndSearchFaq(await previewFaq(page), "Meaning");
+  });
+}

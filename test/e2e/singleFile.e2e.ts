@@ -1,13 +1,14 @@
 // The page in one HTML file, opened from a folder: no server, no network, and still a worker for every replica.
 
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { sampleJsonLines } from "../support/sampleVectorFiles.ts";
 import { chooseFromMainMenu, clock, expectWorkerCount, search } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
+import { previewFaq, startAndSearchFaq } from "./smallFaq.ts";
 
 // This file is loaded several times per test run, so the folder is named after the run's unique port.
 const folder = join(tmpdir(), `replicascope-file-${process.env.REPLICASCOPE_E2E_PORT}`);
@@ -32,8 +33,8 @@ test.describe("the single-file build", { tag: "@long" }, () => {
     await expectWorkerCount(page, 3);
     await search(page, "warm jacket for rain");
 
-    await chooseFromMainMenu(page, "Data", "Import vectors…");
-    const dialog = page.getByRole("dialog", { name: "Import vectors" });
+    await chooseFromMainMenu(page, "Data", "Import vectors or texts…");
+    const dialog = page.getByRole("dialog", { name: "Import vectors or texts" });
     const give = (name: string, buffer: Buffer) =>
       dialog.getByLabel(/^Choose (a|another) file/).setInputFiles({ name, mimeType: "", buffer });
     await give("items.parquet", Buffer.from("PAR1\x15PAR1"));
@@ -41,6 +42,14 @@ test.describe("the single-file build", { tag: "@long" }, () => {
     await give("items.jsonl", Buffer.from(sampleJsonLines()));
     await dialog.getByRole("button", { name: "Start the run" }).click();
     await expect(page.getByText("Started a run with items.jsonl. Your previous run is kept.")).toBeVisible();
+  });
+
+  test("searches texts by their words, and has no model", async ({ page }) => {
+    expect(/onnxruntime|ort-wasm|WordPiece/.test(readFileSync(new URL(address), "utf8"))).toBe(false);
+    await page.goto(`${address}?show=all`);
+    const dialog = await previewFaq(page);
+    await expect(dialog).toContainText("The single-file version cannot load the model");
+    await startAndSearchFaq(dialog, "Words");
   });
 
   test("presents a lesson controlled from the lecturer’s window", async ({ page }) => {

@@ -11,6 +11,7 @@ import { chromium } from "playwright-core";
 import { build, preview } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { browserFlags, findBrowser } from "../support/findBrowser.ts";
+import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const place = mkdtempSync(join(tmpdir(), "package-"));
@@ -30,6 +31,10 @@ afterAll(() => rmSync(place, { recursive: true, force: true }));
 
 async function tarball(): Promise<string> {
   await output("npm ci --no-audit", source);
+  // A checkout that has been prepared for a static host has the model here.
+  mkdirSync(join(source, "dist/model/onnx"), { recursive: true });
+  for (const name of ["tokenizer.json", "onnx/model_quantized.onnx"])
+    writeFileSync(join(source, "dist/model", name), "");
   await output(`npm pack --pack-destination "${place}"`, source);
   const name = readdirSync(place).find((file) => file.endsWith(".tgz"));
   return join(place, name ?? "no tarball");
@@ -52,6 +57,26 @@ describe.each([
 
   it("installs no dependencies", () => {
     expect(readdirSync(join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual(["replicascope"]);
+  });
+
+  it("has one copy of the model's runtime, and no file of the model", () => {
+    const files = readdirSync(join(folder, "node_modules", "replicascope"), { recursive: true, encoding: "utf8" });
+    expect(files.filter((name) => /\.wasm$|\.onnx$|tokenizer\.json$/.test(name))).toEqual([
+      expect.stringMatching(/^dist.assets.ort-wasm/),
+    ]);
+  });
+
+  it.skipIf(MODEL_SKIP_REASON)("searches texts with the model, with the same result as the checkout", async () => {
+    expect(await output("npx --no-install replicascope model", folder)).toContain("The model is ready");
+    const file = join(folder, "faq.csv");
+    writeFileSync(
+      file,
+      "id,text\npost,Parcels arrive within three days.\nlogin,Reset your password in the settings.\n",
+    );
+    const asked = `--file "${file}" --query "I cannot log on" --embedder minilm --k 1 --json`;
+    const found = await output(`npx --no-install replicascope search ${asked}`, folder);
+    expect(JSON.parse(found)).toMatchObject([{ ids: ["login"] }]);
+    expect(found).toBe(await output(`npm run -s search -- ${asked}`, root));
   });
 
   it("matches the checkout's report and checks the history", async () => {
@@ -91,7 +116,7 @@ describe.each([
     ).toBe(whole);
   });
 
-  it("serves the page and nothing else", async () => {
+  it("serves the page, the model and nothing else", async () => {
     const main = join(folder, "node_modules", "replicascope", "dist", "node", "main.js");
     const server = spawn(process.execPath, [main, "--no-open"], { stdio: ["ignore", "pipe", "inherit"] });
     try {
@@ -101,6 +126,8 @@ describe.each([
       const scripts = [...text.matchAll(/(?:src|href)="\.\/([^"]+)"/g)].map(([, name]) => name);
       expect(scripts.length).toBeGreaterThan(0);
       for (const name of scripts) expect((await fetch(`${page}${name}`)).status).toBe(200);
+      const model = await fetch(`${page}model/tokenizer.json`, { method: "HEAD" });
+      expect(model.status).toBe(MODEL_SKIP_REASON === undefined ? 200 : 204);
       expect((await fetch(`${page}node/main.js`)).status).toBe(404);
     } finally {
       server.kill();
