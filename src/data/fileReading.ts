@@ -4,7 +4,7 @@ import { errorMessage } from "../base/formatText.ts";
 import type { HashText } from "../base/hash.ts";
 import type { FileChoices } from "../model/protocol/dataset.ts";
 import type { LoadedTable } from "./loadedDatasets.ts";
-import type { ReadProblem } from "./readers/vectorTable.ts";
+import type { EmbeddingDoubt, ReadProblem } from "./readers/vectorTable.ts";
 import type { TextFile } from "./texts/textFile.ts";
 
 /**
@@ -21,6 +21,7 @@ export type DataFileResult =
       readonly columns?: readonly string[];
       /** Sentences on guesses about the file, and on parts that were omitted. */
       readonly notes?: readonly string[];
+      readonly doubt?: EmbeddingDoubt;
     }
   | { readonly ok: false; readonly problem: ReadProblem };
 
@@ -36,7 +37,7 @@ export interface DataFileOptions extends FileChoices {
 /** A file that another thread is reading. */
 export interface FileReading {
   /** Never rejects: an error resolves to a result with a message. */
-  readonly result: Promise<DataFileResult>;
+  readonly result: Promise<ImportResult>;
   /** Stops reading at once. The result then says that it was stopped. */
   cancel(): void;
 }

@@ -66,7 +66,7 @@ export function surveySheet(sheet: Sheet, { vectorColumns }: VectorReadOptions):
 }
 
 /** Finds a column by name or number. Numbers are one-based unless the user specified a 0. */
-function columnNamed(
+export function columnNamed(
   { sheet, columns }: SheetSurvey,
   given: string,
   choices: VectorReadOptions,
@@ -79,7 +79,7 @@ function columnNamed(
   return columns.find(({ at }) => at === Number(given) - first);
 }
 
-function rejectUnknownColumn(option: string, given: string, surveys: readonly SheetSurvey[]): never {
+export function rejectUnknownColumn(option: string, given: string, surveys: readonly SheetSurvey[]): never {
   const namesIn = ({ sheet, columns }: SheetSurvey) =>
     columns.map((it) => formatColumnRange([it]) || sheet.path?.join("."));
   const columns = [...new Set(surveys.flatMap(namesIn))].filter((name) => name !== undefined);
@@ -135,7 +135,7 @@ function isLabel(column: SheetColumn): boolean {
   return !["list", "other", "empty"].includes(column.kind) && !hasVectorName(column);
 }
 
-function isDistinct({ cells }: SheetColumn): boolean {
+export function isDistinct({ cells }: SheetColumn): boolean {
   const { distinct, whole } = profileColumn(cells);
   return distinct && whole;
 }
@@ -158,7 +158,7 @@ function judgeFirstColumn(survey: SheetSurvey, first: SheetColumn): IdAnswer {
 }
 
 /** Tries in order: the format's own keys, a standard id name, the first column, an id-like name, and a counter. */
-function guessIdColumn(survey: SheetSurvey): IdChoice {
+export function guessIdColumn(survey: SheetSurvey): IdChoice {
   const { keys } = survey.sheet;
   const ofFormat = keys && { id: survey.columns[keys.column], mostRepeats: keys.mostRepeats };
   if (ofFormat && !keys.counts) return ofFormat;
@@ -192,7 +192,7 @@ function guessIdColumn(survey: SheetSurvey): IdChoice {
 }
 
 /** Matches cells that make poor labels: no letters, a hash or a timestamp. */
-const NO_TEXT = /^\P{L}*$|^[\da-fTZ:.+ -]{16,}$/u;
+export const NO_TEXT = /^\P{L}*$|^[\da-fTZ:.+ -]{16,}$/u;
 
 /**
  * Picks the most descriptive text column. A standard text name wins unless another column has over three times as many
@@ -213,7 +213,7 @@ function textColumn(free: readonly SheetColumn[], { id, rejected }: IdChoice): S
 }
 
 /** True if all values of a column are hexadecimal and equally long, as hashes and UUIDs are. */
-function holdsHashes({ cells }: SheetColumn): boolean {
+export function holdsHashes({ cells }: SheetColumn): boolean {
   const labels = cells.map(cellLabel).filter((label) => label !== undefined);
   const isHash = (label: string): boolean => label.length === labels[0]?.length && /^[\da-f-]{8,}$/i.test(label);
   return labels.every(isHash) && labels.some((label) => /[a-f]/i.test(label));
@@ -258,10 +258,11 @@ function rejectNoVectors({ sheet, columns }: SheetSurvey): never {
   if (filled.length === 0) rejectFile("No vectors were found: the file has no values.");
   const isLike = ({ rank, name, kind, cells }: SheetColumn) =>
     (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(cellLabel(cells.at(-1)) ?? "");
-  const { name, cells = [] } = filled.find(isLike) ?? filled[0] ?? {};
+  const { name, cells = [] } = filled.find(isLike) ?? filled.find(({ kind }) => !isNumeric(kind)) ?? filled[0] ?? {};
   const example = `cells such as ${describeCell(cells.findLast(Boolean))}${name ? ` in ${quoteCell(name)}` : ""}`;
   const more = sheet.header && { columns: sheet.header };
-  rejectFile(`No vectors were found: the file has no columns of numbers or lists, only ${example}.`, more);
+  const hint = !sheet.header && sheet.sample.length === 1 && filled.length > 1 ? " Its only row may be a header." : "";
+  rejectFile(`No vectors were found: the file has no columns of numbers or lists, only ${example}.${hint}`, more);
 }
 
 /** Decides on the table with the vectors, and on its columns. */

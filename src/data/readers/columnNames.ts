@@ -86,3 +86,34 @@ export function parseColumnRange(
   }
   return undefined;
 }
+
+/** The words of a name in lower case: `productName` and "Product name" both give "product" and "name". */
+export function splitColumnName(name = ""): readonly string[] {
+  return (
+    name
+      .replace(/(?<=[a-z])(?=[A-Z])/g, " ")
+      .toLowerCase()
+      .match(/\p{L}+/gu) ?? []
+  );
+}
+
+/** Names of columns with an item's heading, most likely first. */
+export const HEADING_NAMES = [
+  ...["question", "title", "headline", "heading", "subject", "name", "query", "prompt", "instruction", "term", "word"],
+  ...["product", "course", "item", "problem", "q", "frage", "titel", "titre", "nom", "pregunta", "nombre", "key"],
+];
+
+/** Names of columns with an item's main text, most likely first. */
+export const BODY_NAMES = [
+  ...["answer", "text", "description", "body", "content", "abstract", "summary", "overview", "definition", "document"],
+  ...["passage", "chunk", "sentence", "response", "reply", "solution", "review", "message", "desc", "detail", "plot"],
+  ...["about", "synopsis", "caption", "a", "antwort", "beschreibung", "réponse", "respuesta", "descripción", "value"],
+];
+
+/** Matches the words in names of prices, ratings and other quantities. */
+const QUANTITY_WORD =
+  /^(?:price|cost|rating|star|stock|quantity|qty|amount|discount|credit|year|age|vote|view|size|lat|latitude|location|geo|time|hour|date|isbn|qid|phone|preis|prix|precio)s?$/;
+
+export function isQuantityName(name: string | undefined): boolean {
+  return splitColumnName(name).some((word) => QUANTITY_WORD.test(word));
+}

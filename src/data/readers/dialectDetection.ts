@@ -18,7 +18,7 @@ const MAX_SNIFF_RECORDS = 40;
 const MAX_SNIFF_BYTES = 1 << 16;
 
 const QUOTE = 0x22;
-const CANDIDATE_SEPARATORS = ["\t", ",", ";", "|"];
+export const CANDIDATE_SEPARATORS = ["\t", ",", ";", "|"];
 
 export function hasDecimalComma(cell: string): boolean {
   return /^\s*[+-]?\d*,\d+(?:[eE][+-]?\d+)?\s*$/.test(cell);
@@ -36,7 +36,7 @@ export function mostFrequent(values: readonly number[]): number | undefined {
 }
 
 /** Calls `take` on each record until it returns true. Returns false on a quoting error. */
-function takesRecords(records: Iterable<TextLine>, take: (record: TextLine) => boolean): boolean {
+export function takesRecords(records: Iterable<TextLine>, take: (record: TextLine) => boolean): boolean {
   try {
     for (const record of records) if (take(record)) break;
     return true;
@@ -111,6 +111,11 @@ function styleFor(separator: string, bytes: Uint8Array, from: TextLine, lines: r
   if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), lists };
   const style = { separator, quotes: true, lists };
   return { ...style, quotes: bytes.includes(QUOTE) && takesRecords(scanRecords(bytes, style, from), () => false) };
+}
+
+/** Detects how the cells between a known separator are written. */
+export function detectQuoting(bytes: Uint8Array, from: TextLine, separator: string): CsvDialect {
+  return styleFor(separator, bytes, from, firstTexts(bytes, { separator: " ", quotes: false }, from));
 }
 
 /**

@@ -39,8 +39,17 @@ function decoderOf(encoding: string): TextDecoder {
   }
 }
 
-/** Converts text to UTF-8. A byte order mark takes precedence over the user's choice of encoding. */
-export function asUtf8(bytes: Uint8Array, { encoding, queries = false }: VectorReadOptions): Uint8Array {
+/**
+ * Converts text to UTF-8. A byte order mark takes precedence over the user's choice of encoding.
+ *
+ * Some versions of Node decode windows-1252 as Latin-1, without "€" and curly quotes, unless the decoder has streamed.
+ * `isExact` prevents that. Vector files do not use it, because their labels are part of released digests.
+ */
+export function asUtf8(
+  bytes: Uint8Array,
+  { encoding, queries = false }: VectorReadOptions,
+  isExact: boolean,
+): Uint8Array {
   const named = encodingFromBom(bytes) ?? encoding;
   if (named === undefined && looksLikeUtf16(bytes)) {
     refuseText("The file seems to be UTF-16 without a byte order mark: choose the encoding utf-16le or utf-16be.");
@@ -48,6 +57,7 @@ export function asUtf8(bytes: Uint8Array, { encoding, queries = false }: VectorR
   const decoder = decoderOf(named ?? "utf-8");
   // The chosen encoding applies to the data file. A query file may already be UTF-8.
   if (decoder.encoding === "utf-8" || (queries && tryDecodeUtf8(bytes) !== undefined)) return bytes;
+  if (isExact) decoder.decode(new Uint8Array(), { stream: true });
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
     try {

@@ -54,7 +54,7 @@ function countedPrefix(names: readonly string[]): string | undefined {
 
 export type JsonMember = readonly [name: string, part: unknown];
 
-function firstCells(column: unknown): readonly unknown[] {
+export function firstCells(column: unknown): readonly unknown[] {
   return Array.from(childEntries(column, SAMPLE_ROWS), ([, cell]) => cell).filter((cell) => cell !== null);
 }
 
@@ -64,7 +64,7 @@ function isNumbers(column: unknown): boolean {
 }
 
 /** A text that is equal for the columns of one table: their length and their first key. */
-function shapeOf(column: unknown): string {
+export function shapeOf(column: unknown): string {
   return `${childCount(column)} ${Array.isArray(column) || [...childEntries(column, 1)][0]?.[0]}`;
 }
 
@@ -97,7 +97,7 @@ export function detectOrientation(object: unknown): "rows" | "columns" | "unclea
 /** The rows of a table that an object holds by columns. */
 export function transposeColumns(object: unknown): unknown {
   const all = [...childEntries(object)].filter(([, part]) => isNested(part));
-  const [, first] = all.find(([, part]) => isNumbers(part)) ?? [];
+  const [, first] = all.find(([, part]) => isNumbers(part)) ?? all[0] ?? [];
   const [name, wrong] = all.find(([, part]) => isNumbers(part) && childCount(part) !== childCount(first)) ?? [];
   if (name)
     rejectFile(

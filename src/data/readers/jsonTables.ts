@@ -120,7 +120,7 @@ function sheetOf({ value, lines }: JsonFile, place: JsonVectorPath, choices: Vec
   const counts = keys.every((key) => /^\d+$/.test(key));
   const innerFields = fields.filter(({ level }) => level > 0);
   const [innerId] = ID_NAMES.flatMap((id) => innerFields.filter(({ names }) => matchesColumnName(names.at(-1), id)));
-  const feed: Sheet["feed"] = ({ table, wanted, id, take }) => {
+  const feed: Sheet["feed"] = ({ table, wanted, id, take, dimension }) => {
     const ids = [...around].find(([name, cells]) => matchesColumnName(name, "id") && Array.isArray(cells))?.[1] ?? list;
     if (childCount(ids) !== size)
       rejectFile(`The file has ${formatCountedNoun(size, "vector")} and ${formatCountedNoun(childCount(ids), "id")}.`);
@@ -140,7 +140,7 @@ function sheetOf({ value, lines }: JsonFile, place: JsonVectorPath, choices: Vec
         take(cells, at / size, line);
       }
     }
-    return areSeveral ? ["Some rows hold several vectors: each was read as a row of its own."] : [];
+    return areSeveral && dimension > 0 ? ["Some rows hold several vectors: each was read as a row of its own."] : [];
   };
   const isAnswer = path.length === 0 && /^(?:rows|columns)$/.test(choices.vectorColumns ?? "") && isKeyed;
   return {
@@ -183,14 +183,19 @@ function mergeBulkActions(file: JsonFile): JsonFile {
   return { value: rows.map(({ row }) => row), lines: rows.map(({ line }) => line) };
 }
 
-/** The tables of a JSON file. `mayHaveLines` is true if the file's name announces one value in each line. */
-export function readJsonSheets(bytes: Uint8Array, choices: VectorReadOptions, mayHaveLines: boolean): readonly Sheet[] {
+/** The tables of a JSON file. `ending` is its extension, and `findMore` finds tables that have no vectors. */
+export function readJsonSheets(
+  bytes: Uint8Array,
+  choices: VectorReadOptions,
+  ending: string,
+  findMore?: (value: unknown) => readonly JsonVectorPath[],
+): readonly Sheet[] {
   const { model } = choices;
   const revive: JsonReviver = (object, length) => {
     if (model === undefined) return asRows(splitFlatMatrix(object));
     return asRows(model === 5 ? legacyKeyOrder(object, length) : object);
   };
-  const parsed = parseJson(bytes, revive, mayHaveLines);
+  const parsed = parseJson(bytes, revive, /^(?:jsonl|ndjson)/.test(ending));
   const file = (model ?? 5) < 5 ? parsed : mergeBulkActions(parsed);
   const found = findVectorPaths(file.value, "", choices, "outside");
   // Beside a list of vectors, a single list of numbers is a column of ids or labels.
@@ -199,6 +204,10 @@ export function readJsonSheets(bytes: Uint8Array, choices: VectorReadOptions, ma
   for (const place of places.toSorted((a, b) => Number(a.isList) - Number(b.isList))) {
     const steps = place.steps.slice(0, place.steps.findLastIndex((step) => typeof step === "number") + 1);
     tables.set(JSON.stringify(steps), { ...place, steps });
+  }
+  for (const place of findMore?.(file.value) ?? []) {
+    const key = JSON.stringify(place.steps);
+    if (!tables.get(key)?.isList) tables.set(key, place);
   }
   // Produce a sheet anyway, so that column detection can report what the file contains instead of vectors.
   if (tables.size === 0) tables.set("", { steps: Array.isArray(file.value) ? [EACH_ELEMENT] : [], isList: false });

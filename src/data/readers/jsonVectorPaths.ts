@@ -35,7 +35,7 @@ export function isRepeated({ steps }: Pick<JsonVectorPath, "steps">): boolean {
   return steps.some((step) => typeof step === "number");
 }
 
-function prependStep(step: JsonStep, places: readonly JsonVectorPath[]): readonly JsonVectorPath[] {
+export function prependStep(step: JsonStep, places: readonly JsonVectorPath[]): readonly JsonVectorPath[] {
   const all = new Map(places.map((place) => [JSON.stringify(place.steps), place]));
   return [...all.values()].map((place) => ({ ...place, steps: [step, ...place.steps] }));
 }

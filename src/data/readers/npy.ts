@@ -3,6 +3,7 @@
 import { isSupportedDtype, numberType } from "./binaryNumbers.ts";
 import { toDataView, tryDecodeUtf8 } from "./bytes.ts";
 import { quoteCell } from "./cellParsing.ts";
+import type { RowSink } from "./sheet.ts";
 import { TableBuilder } from "./tableBuilder.ts";
 import { checkSize, formatRowLocation, type ReadTable, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 
@@ -60,7 +61,11 @@ function validateMatrix(array: NpyArray, choices: VectorReadOptions) {
 }
 
 /** Yields the rows that `table` does not skip. The same buffer is reused for every row. */
-export function* matrixRows(array: NpyArray, choices: VectorReadOptions, table: TableBuilder): Generator<Float64Array> {
+export function* matrixRows(
+  array: NpyArray,
+  choices: VectorReadOptions,
+  table: RowSink["table"],
+): Generator<Float64Array> {
   const { rows, dimension, type } = validateMatrix(array, choices);
   const { size, read } = type;
   const view = toDataView(array.bytes);

@@ -2,11 +2,13 @@
 
 import { isMissing, parseCellNumber, quoteCell } from "./cellParsing.ts";
 import { cellLabel, cellNumber, describeCell, isNumeric, isPresentVector, parseCellVector } from "./cellValues.ts";
-import { decideColumns, surveySheet } from "./columnDetection.ts";
+import { decideColumns, rejectUnknownColumn, surveySheet } from "./columnDetection.ts";
+import { describeDoubtedColumns, looksLikeEmbedding } from "./embeddingDetection.ts";
 import { decideLegacyColumns } from "./legacyColumnDetection.ts";
 import { findSanityWarnings } from "./sanityWarnings.ts";
-import type { ColumnDecision, Sheet, SheetColumn } from "./sheet.ts";
+import type { ColumnDecision, Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
 import { TableBuilder } from "./tableBuilder.ts";
+import { findTextColumns, joinTextCells } from "./textColumns.ts";
 import {
   formatRowLocation,
   type ReadTable,
@@ -16,7 +18,7 @@ import {
 } from "./vectorTable.ts";
 
 /** For example: "Ids: column 1. Texts: none. Vectors: column 2." */
-function describeChosenColumns({ sheet, id, texts: [text], vector }: ColumnDecision): string {
+function describeChosenColumns({ sheet, id, texts, joinsTexts, vector }: ColumnDecision): string {
   const named = ({ at, name }: SheetColumn, path: readonly string[] = []) => {
     if (sheet.fields?.[at]?.place === "key") return "the keys";
     const whole = [...path, name].filter(Boolean).join(".");
@@ -24,7 +26,8 @@ function describeChosenColumns({ sheet, id, texts: [text], vector }: ColumnDecis
   };
   const path = sheet.fields && vector.length === 1 ? sheet.path : [];
   const ends = vector.filter((_, at) => at === 0 || at === vector.length - 1).map((column) => named(column, path));
-  return `Ids: ${id ? named(id) : "row numbers"}. Texts: ${text ? named(text) : "none"}. Vectors: ${ends.join(" to ")}.`;
+  const text = (joinsTexts ? texts : texts.slice(0, 1)).map((column) => named(column)).join(" and ");
+  return `Ids: ${id ? named(id) : "row numbers"}. Texts: ${text || "none"}. Vectors: ${ends.join(" to ")}.`;
 }
 
 type VectorReader = (cells: readonly unknown[]) => ArrayLike<number> | string;
@@ -89,7 +92,9 @@ async function readRows(decision: ColumnDecision, choices: VectorReadOptions): P
       const values = read(cells);
       if (typeof values === "string") rejectFile(`${place}: ${values}.`);
       if (!isPresentVector(values)) return table.leaveOut(place);
-      const text = texts.map(({ at }) => textOf(cells[at])).find(Boolean);
+      const text = decision.joinsTexts
+        ? joinTextCells(cells, texts)
+        : texts.map(({ at }) => textOf(cells[at])).find(Boolean);
       table.add({ place, values, text, id: id === undefined ? undefined : idIn(cells[id], place) }, share);
     },
   });
@@ -108,13 +113,31 @@ async function readRows(decision: ColumnDecision, choices: VectorReadOptions): P
   };
 }
 
+/** Takes the rows' texts from the columns that the user chose. The option describes the data file, not the queries. */
+function applyTextColumn(decision: ColumnDecision, survey: SheetSurvey, choices: VectorReadOptions): ColumnDecision {
+  const { textColumn, queries } = choices;
+  if (textColumn === undefined || queries) return decision;
+  const texts =
+    findTextColumns(survey, textColumn, choices) ?? rejectUnknownColumn("text-column", textColumn, [survey]);
+  return {
+    ...decision,
+    texts,
+    joinsTexts: true,
+    idSource: decision.idSource && { ...decision.idSource, areTexts: false },
+  };
+}
+
 /** Reads the vectors in a file's sheets. An error about a row also says which columns were chosen. */
 export async function readSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<ReadTable> {
   const surveys = sheets.filter(({ sample }) => sample.length > 0).map((sheet) => surveySheet(sheet, choices));
   if (surveys.length === 0) rejectFile("The file has no rows.");
-  const decision = ((choices.model ?? 6) >= 6 ? decideColumns : decideLegacyColumns)(surveys, choices);
+  const guess = ((choices.model ?? 6) >= 6 ? decideColumns : decideLegacyColumns)(surveys, choices);
+  const survey = surveys.find(({ sheet }) => sheet === guess.sheet) ?? surveySheet(guess.sheet, choices);
+  const decision = applyTextColumn(guess, survey, choices);
   try {
-    return await readRows(decision, choices);
+    const read = await readRows(decision, choices);
+    if (choices.vectorColumns !== undefined || looksLikeEmbedding(survey, decision.vector)) return read;
+    return { ...read, doubt: { message: describeDoubtedColumns(decision.vector), textColumn: undefined } };
   } catch (error) {
     throw error instanceof VectorFileError
       ? new VectorFileError({ ...error.problem, taken: describeChosenColumns(decision) })

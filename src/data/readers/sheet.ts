@@ -21,15 +21,17 @@ export interface SheetField {
 
 /** Receives the rows of a sheet. */
 export interface RowSink {
-  readonly table: TableBuilder;
+  readonly table: Pick<TableBuilder, "rows" | "passesOver" | "leaveOut">;
   readonly choices: VectorReadOptions;
   /** The columns whose cells `take` needs. */
   readonly wanted: readonly number[];
   readonly id: number | undefined;
-  /** The count of numbers in the first vector. */
+  /** The count of numbers in the first vector; 0 when texts are read. */
   readonly dimension: number;
   /** Takes the cells of the next row, by column. `share` is the part of the file that has been read, from 0 to 1. */
   take(cells: readonly unknown[], share: number, line?: number): void;
+  /** Counts empty lines from `line` on. They get no row numbers. */
+  skipLines?(line: number, count: number): void;
 }
 
 export interface Sheet {
@@ -82,6 +84,8 @@ export interface ColumnDecision {
   readonly idSource?: IdSource | undefined;
   /** The first of these columns with a text gives the text of a row. */
   readonly texts: readonly SheetColumn[];
+  /** True if the text of a row consists of all of `texts` instead. */
+  readonly joinsTexts?: boolean;
   readonly textOf: (cell: unknown) => string | undefined;
   readonly notes: readonly string[];
 }

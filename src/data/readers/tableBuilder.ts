@@ -3,8 +3,10 @@ import { describeDuplicateIds } from "./idDetection.ts";
 import type { VectorTable } from "./vectorTable.ts";
 import {
   checkSize,
+  describeSample,
+  describeSkippedRows,
   formatCountedNoun,
-  ordinal,
+  isInSample,
   rejectFile,
   rejectTooManyRows,
   rowsThatFit,
@@ -43,7 +45,7 @@ const SKIP_REASONS = ["with NaN or an infinity", "without a vector", "of zeros",
 const [NON_FINITE, NO_VECTOR, ZEROS, REPEAT] = SKIP_REASONS;
 
 /** Number of rows between two reports of progress. */
-const PROGRESS_INTERVAL_ROWS = 500;
+export const PROGRESS_INTERVAL_ROWS = 500;
 /** Numbers up to this size, and down to its inverse, have squares that a float64 can hold and add up. */
 const MAX_SAFE_MAGNITUDE = 1e140;
 
@@ -94,8 +96,7 @@ export class TableBuilder {
 
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
   passesOver(): boolean {
-    const { sample = { every: 1 } } = this.#choices;
-    const isWanted = "first" in sample ? this.rows < sample.first : this.rows % sample.every === 0;
+    const isWanted = isInSample(this.rows, this.#choices.sample);
     if (isWanted && this.#accepted.length < rowsThatFit(this.#dimension)) return false;
     this.#exceedsLimit ||= isWanted;
     this.rows += 1;
@@ -166,13 +167,10 @@ export class TableBuilder {
 
   *#notes(): Generator<string> {
     const { sample } = this.#choices;
-    const which =
-      sample && ("first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`);
-    if (which) yield `${formatCountedNoun(this.#accepted.length, "row")} of ${this.rows} were taken: ${which}.`;
+    if (sample) yield describeSample(sample, this.#accepted.length, this.rows);
     for (const reason of SKIP_REASONS) {
       const { first = "", count = 0 } = this.#skipped.get(reason) ?? {};
-      if (count === 1) yield `1 row ${reason} is left out: ${first.toLowerCase()}.`;
-      if (count > 1) yield `${count} rows ${reason} are left out; the first is ${first.toLowerCase()}.`;
+      if (count > 0) yield describeSkippedRows(reason, count, first);
     }
   }
 

@@ -33,6 +33,15 @@ export interface ReadProblem {
   readonly canLeaveOut?: boolean;
   /** True if the user needs to specify the text encoding. */
   readonly wantsEncoding?: boolean;
+  /** Set if the file was refused as vectors, but has texts that could be embedded. */
+  readonly hasTexts?: true;
+}
+
+/** A warning that the numbers that were read as vectors do not look like an embedding. */
+export interface EmbeddingDoubt {
+  readonly message: string;
+  /** The value of `textColumn` that embeds the file's texts instead; undefined if it has no column of texts. */
+  readonly textColumn: string | undefined;
 }
 
 export interface ReadTable {
@@ -43,10 +52,13 @@ export interface ReadTable {
   readonly columns?: readonly string[] | undefined;
   /** Sentences about guesses and rows that were omitted, for the preview or standard error. */
   readonly notes?: readonly string[] | undefined;
+  readonly doubt?: EmbeddingDoubt;
 }
 
 /** Either a complete table or a problem. A file is never read in part. */
-export type ReadResult = ({ readonly ok: true } & ReadTable) | { readonly ok: false; readonly problem: ReadProblem };
+export type ReadResult<Content = ReadTable> =
+  | ({ readonly ok: true } & Content)
+  | { readonly ok: false; readonly problem: ReadProblem };
 
 export interface VectorReadOptions extends FileChoices {
   /** True for a file of queries: their ids are not needed, and may repeat. */
@@ -99,20 +111,38 @@ export function ordinal(value: number): string {
   return `${value}${isTeen ? "th" : (["th", "st", "nd", "rd"][value % 10] ?? "th")}`;
 }
 
+/** True if the sample has the row with this number, from 0. */
+export function isInSample(row: number, sample: RowSample = { every: 1 }): boolean {
+  return "first" in sample ? row < sample.first : row % sample.every === 0;
+}
+
+export function describeSample(sample: RowSample, taken: number, rows: number): string {
+  const which = "first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`;
+  return `${formatCountedNoun(taken, "row")} of ${rows} were taken: ${which}.`;
+}
+
+/** The note on `count` omitted rows. `first` is the location of the first one. */
+export function describeSkippedRows(reason: string, count: number, first: string): string {
+  return count === 1
+    ? `1 row ${reason} is left out: ${first.toLowerCase()}.`
+    : `${count} rows ${reason} are left out; the first is ${first.toLowerCase()}.`;
+}
+
 /** Maximum number of vectors with `dimension` numbers that can be loaded together. */
 export function rowsThatFit(dimension: number): number {
   return Math.min(MAX_ROWS, Math.floor(MAX_TOTAL_VALUES / Math.max(1, dimension)));
 }
 
-/** Refuses a file with more rows than can be loaded, and offers samples that are small enough. */
+/** Refuses a file with more rows than can be loaded, and offers samples that are small enough. Texts have dimension 0. */
 export function rejectTooManyRows(rows: number, dimension: number): never {
   const fits = rowsThatFit(dimension);
-  rejectFile(
-    `The file has ${rows} rows of ${formatCountedNoun(dimension, "number")}: at most ${fits} such rows can be loaded.`,
-    {
-      samples: [{ first: fits }, { every: Math.ceil(rows / fits) }],
-    },
-  );
+  const message =
+    dimension === 0
+      ? `The file has ${rows.toLocaleString("en-US")} rows: at most ${fits.toLocaleString("en-US")} can be loaded.`
+      : `The file has ${rows} rows of ${formatCountedNoun(dimension, "number")}: at most ${fits} such rows can be loaded.`;
+  rejectFile(message, {
+    samples: [{ first: fits }, { every: Math.ceil(rows / fits) }],
+  });
 }
 
 /** Rejects a declared size that is empty or too large. Excess rows are allowed if the user chose a sample. */

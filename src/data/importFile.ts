@@ -1,0 +1,40 @@
+/** Reads a user's file as vectors, or as texts that still have to be embedded. */
+import { choicesIn } from "../model/protocol/dataset.ts";
+import { readDataFile } from "./dataFile.ts";
+import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
+import { digestOfBytes } from "./loadedDatasets.ts";
+import { readTexts, surveyTexts } from "./readers/readTexts.ts";
+import type { VectorReadOptions } from "./readers/vectorTable.ts";
+import { isSavedVectorFile } from "./texts/savedVectors.ts";
+
+type ImportOptions = VectorReadOptions & DataFileOptions;
+
+/** Undefined if the options leave it to the file's content. */
+function findRequestedContent(bytes: Uint8Array, options: ImportOptions): DataFileOptions["content"] {
+  const { content, embedder, vectorColumns, queryEmbedder, wanted, textColumn } = options;
+  if (content !== undefined) return content;
+  if (isSavedVectorFile(bytes)) return "vectors";
+  if (embedder !== undefined) return "texts";
+  if ((vectorColumns ?? queryEmbedder ?? wanted) !== undefined) return "vectors";
+  return textColumn === undefined ? undefined : "texts";
+}
+
+async function readTextFile(name: string, bytes: Uint8Array, options: ImportOptions): Promise<ImportResult> {
+  const { idColumn, separator, encoding, queries, onProgress } = options;
+  const choices = { idColumn, separator, encoding, sample: queries ? undefined : options.sample };
+  const read = await readTexts(name, bytes, { ...choices, textColumn: options.textColumn, queries, onProgress });
+  if (!read.ok) return read;
+  const { ok, textColumn, ...table } = read;
+  const file = { file: baseName(name), bytes: bytes.length, fileDigest: digestOfBytes(bytes) };
+  return { ok, textFile: { ...table, source: { ...file, ...choicesIn({ ...choices, textColumn }) } } };
+}
+
+/** Unless the options decide, a file with an embedding is read as vectors. If the embedding is damaged, it is refused. */
+export async function readImportFile(name: string, bytes: Uint8Array, options: ImportOptions): Promise<ImportResult> {
+  const content = findRequestedContent(bytes, options);
+  if (content === "texts") return readTextFile(name, bytes, options);
+  const vectors = await readDataFile(name, bytes, { ...options, embedder: undefined });
+  if (content === "vectors" || !(vectors.ok ? vectors.doubt : vectors.problem.hasTexts)) return vectors;
+  const survey = await surveyTexts(name, bytes, options);
+  return survey.ok && !survey.hasEmbedding ? readTextFile(name, bytes, options) : vectors;
+}

@@ -1,0 +1,97 @@
+/** Tells embeddings, including damaged ones, from prices, ratings and the numbers in sentences. */
+import { formatColumnNames } from "./cellParsing.ts";
+import { cellLabel, cellNumber, isNumeric, isPresentVector, parseCellVector } from "./cellValues.ts";
+import { isQuantityName, splitColumnName } from "./columnNames.ts";
+import type { SheetColumn, SheetSurvey } from "./sheet.ts";
+import { findMainColumnGroup, WIDE_TABLE_MIN_COLUMNS } from "./vectorColumns.ts";
+
+const VECTOR_WORD = /^(?:embs?|embeddings?|vecs?|vectors?)$/;
+const AXIS_WORD = /^(?:[xyz]|red|green|blue|dim|pca?|umap|tsne)$/;
+/** A wide table with this many columns of texts may be a catalogue. A matrix of terms has only a label or two. */
+const CATALOGUE_TEXT_COLUMNS = 3;
+/** How much of a cell is examined. */
+const SNIFF_CHARACTERS = 400;
+
+/** The share of the filled cells that pass `test`, or 0 if there are none. */
+export function shareOfCells(cells: readonly unknown[], test: (text: string) => boolean): number {
+  const texts = cells.map((cell) => cellLabel(cell)?.trim().slice(0, SNIFF_CHARACTERS) ?? "").filter(Boolean);
+  return texts.filter(test).length / Math.max(1, texts.length);
+}
+
+export function countWords(text: string): number {
+  return text.trim().split(/\s+/).length;
+}
+
+/** True for a vector in any notation, perhaps with a label: "ant 0.5 -1", but not "Socks cost 9.50, or 8.50 each". */
+function isRowOfNumbers(text: string): boolean {
+  if (/(?:\d\.\d{3,20}(?:e-?\d+)?[\s,;|]+[-+]?){2}\d\.\d{3}/.test(text)) return true;
+  if (/\b0\.\d+(?: +|[,;|])-?\d\.\d+\]?$/.test(text)) return true;
+  const parts = text.split(/[\s,;|[\](){}"'=]+/).filter(Boolean);
+  const numbers = parts.filter((part) => cellNumber(part.replace(/^\d+:(?=-?\d*\.)/, "")) !== undefined).length;
+  return numbers > 1 && numbers * 3 >= parts.length * 2;
+}
+
+/** True if the cells of a column are rows of numbers that were not split. */
+export function holdsRowsOfNumbers({ cells }: Pick<SheetColumn, "cells">): boolean {
+  return shareOfCells(cells, isRowOfNumbers) >= 0.5;
+}
+
+function hasNameWord({ name }: SheetColumn, pattern: RegExp): boolean {
+  return splitColumnName(name).some((word) => pattern.test(word));
+}
+
+/** True for a column whose name or cells suggest vectors, even if they cannot be parsed. */
+export function suggestsVectors(column: SheetColumn, { columns }: SheetSurvey): boolean {
+  if (isNumeric(column.kind) || isQuantityName(column.name)) return false;
+  if (VECTOR_WORD.test(splitColumnName(column.name).at(-1) ?? "")) return true;
+  const hasFractions = shareOfCells(column.cells, (text) => /\d\.\d+[^\d.]+\d+\.\d/.test(text)) >= 0.5;
+  return (hasFractions || columns.length === 1) && holdsRowsOfNumbers(column);
+}
+
+function isEmbeddingList(column: SheetColumn): boolean {
+  const { name, cells, kind, rank, packing } = column;
+  const lists = cells.map((cell) => parseCellVector(cell, packing)).filter(isPresentVector);
+  if (hasNameWord(column, VECTOR_WORD) || lists.every(({ length }) => length >= WIDE_TABLE_MIN_COLUMNS)) return true;
+  if (lists.every(({ length }) => length === 1)) return false;
+  // "9,50" and "1,299.50" are prices.
+  if (
+    isQuantityName(name) ||
+    shareOfCells(cells, (text) => /^\d[\d.]*,\d\d$|^\d+(?:,\d{3})+(?:\.\d\d)?$/.test(text)) > 0.5
+  )
+    return false;
+  return (
+    (kind === "list" && (rank < 3 || !name || /^(?:v|\d+)$/.test(name))) ||
+    lists.some((list) => Array.from(list).some((value) => value % 1))
+  );
+}
+
+/** Judges one column of lists, or several columns of numbers, by their names and their first cells. */
+export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: readonly SheetColumn[]): boolean {
+  const [first] = vector;
+  if (first === undefined || sheet.form === "matrix") return true;
+  if (vector.length === 1) return !isNumeric(first.kind) && isEmbeddingList(first);
+  const texts = columns.filter(({ kind }) => kind === "text");
+  const hasQuantities = vector.some(({ name }) => isQuantityName(name));
+  if (vector.length >= WIDE_TABLE_MIN_COLUMNS) return !hasQuantities || texts.length < CATALOGUE_TEXT_COLUMNS;
+  const values = vector.flatMap(({ cells }) => cells.map((cell) => cellNumber(cell) || 0));
+  const areSigned =
+    vector.filter(({ cells }) => cells.some((cell) => (cellNumber(cell) ?? 0) < 0)).length * 2 > vector.length;
+  const areSmall = values.every((value) => Math.abs(value) <= 1) && values.some((value) => value % 1);
+  const hasPhrases = texts.some(({ cells }) => shareOfCells(cells, (text) => countWords(text) > 1) >= 0.5);
+  if (sheet.header === undefined)
+    return areSmall || !hasPhrases || values.some((value) => value < 0 || Number(value.toFixed(2)) !== value);
+  // The features of a toy embedding may be called "size" or "age".
+  if (areSmall && (areSigned || !hasPhrases)) return true;
+  const areAxes =
+    vector.filter(
+      (column) => hasNameWord(column, VECTOR_WORD) || hasNameWord(column, AXIS_WORD) || column.name?.length === 1,
+    ).length *
+      2 >
+    vector.length;
+  return !hasQuantities && (areAxes || areSigned || findMainColumnGroup(vector) !== undefined);
+}
+
+export function describeDoubtedColumns(vector: readonly SheetColumn[]): string {
+  const names = formatColumnNames(vector.map(({ at, name }) => name || String(at + 1)));
+  return `The numbers in ${vector.length === 1 ? "column" : "columns"} ${names} do not look like an embedding.`;
+}

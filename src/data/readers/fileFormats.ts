@@ -1,0 +1,133 @@
+/** Selects a reader by the file's signature, or by its extension for formats that have none. */
+
+import { removeControlCharacters } from "../controlCharacters.ts";
+import { arrowSheet } from "./arrow.ts";
+import { readBin, readVecs } from "./benchmarkFormats.ts";
+import { decodeLatin1, hasSignature, textStart } from "./bytes.ts";
+import { asUtf8, isBinary } from "./encoding.ts";
+import { fileExtension } from "./fileExtension.ts";
+import { GZIP_SIGNATURE, unpackGzip } from "./gzip.ts";
+import { readNpy } from "./npy.ts";
+import { readNpzSheets } from "./npz.ts";
+import { parquetSheet } from "./parquet.ts";
+import type { Sheet } from "./sheet.ts";
+import { readSqlDumpSheets } from "./sqlDump.ts";
+import { detectUnsupportedFormat } from "./unsupportedFormats.ts";
+import {
+  firstErrorLine,
+  type ReadResult,
+  type ReadTable,
+  rejectFile,
+  VectorFileError,
+  type VectorReadOptions,
+} from "./vectorTable.ts";
+
+/** The steps in which reading vectors differs from reading texts. */
+export interface ContentReader<Result> {
+  readonly kind: "vectors" | "texts";
+  /** Finds the tables in UTF-8 text. `ending` is the file's extension. */
+  findSheets(text: Uint8Array, ending: string, choices: VectorReadOptions): readonly Sheet[];
+  readSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<Result>;
+  /** Handles a format that has no sheets. */
+  readMatrix(read: () => ReadTable | Promise<ReadTable>): Promise<Result>;
+}
+
+type Read = <Result>(bytes: Uint8Array, choices: VectorReadOptions, content: ContentReader<Result>) => Promise<Result>;
+
+function wrapMatrixReader(
+  read: (bytes: Uint8Array, choices: VectorReadOptions) => ReadTable | Promise<ReadTable>,
+): Read {
+  return (bytes, choices, content) => content.readMatrix(() => read(bytes, choices));
+}
+
+/** Wraps a reader that uses a library: an error of the library becomes a refusal of the file. */
+function wrapLibraryReader(sheetOf: (bytes: Uint8Array) => Promise<Sheet>): Read {
+  return async (bytes, choices, content) => {
+    try {
+      return await content.readSheets([await sheetOf(bytes)], choices);
+    } catch (error) {
+      if (error instanceof VectorFileError) throw error;
+      return rejectFile(`The file of ${bytes.length} bytes is truncated or damaged (${firstErrorLine(error)}).`);
+    }
+  };
+}
+
+const READERS_BY_SIGNATURE: readonly (readonly [signature: string, read: Read])[] = [
+  ["\x93NUMPY", wrapMatrixReader(readNpy)],
+  ["PK\x03\x04", (bytes, choices, content) => content.readSheets(readNpzSheets(bytes, choices), choices)],
+  ["PAR1\x15", wrapLibraryReader(parquetSheet)],
+  ["ARROW1", wrapLibraryReader(arrowSheet)],
+  ["\xff\xff\xff\xff", wrapLibraryReader(arrowSheet)],
+];
+
+/**
+ * Formats that start with a count and have no signature. Also covers old Arrow streams and files with a damaged
+ * signature.
+ */
+const READERS_BY_EXTENSION = new Map<string, Read>([
+  ["fvecs", wrapMatrixReader((...file) => readVecs("f4", ...file))],
+  ["bvecs", wrapMatrixReader((...file) => readVecs("u1", ...file))],
+  ["fbin", wrapMatrixReader((...file) => readBin("f4", ...file))],
+  ["f16bin", wrapMatrixReader((...file) => readBin("f2", ...file))],
+  ["u8bin", wrapMatrixReader((...file) => readBin("u1", ...file))],
+  ["i8bin", wrapMatrixReader((...file) => readBin("i1", ...file))],
+  ["parquet", wrapLibraryReader(parquetSheet)],
+  ...["arrow", "feather", "ipc"].map((ending) => [ending, wrapLibraryReader(arrowSheet)] as const),
+]);
+
+/** The beginning of a text file without leading comments, so that the JSON parser is the one to report them. */
+export function readBeginning(text: Uint8Array): string {
+  return decodeLatin1(text.subarray(textStart(text), 1 << 16)).replace(/^(?:\s|\/\/.*\n)+/, "");
+}
+
+const EXPORT_ADVICE = "export it as CSV, JSON, an SQL dump, NumPy, Parquet, Arrow, .fvecs or .fbin";
+
+async function read<Result>(
+  name: string,
+  bytes: Uint8Array,
+  choices: VectorReadOptions,
+  content: ContentReader<Result>,
+): Promise<Result> {
+  if (bytes.length === 0) rejectFile("The file is empty: it ends at byte 0.");
+  const ending = fileExtension(name.replace(/\.gz$/i, ""));
+  const named = READERS_BY_EXTENSION.get(ending);
+  // A count has 0 as its fourth byte, and may begin like a signature by chance.
+  if (named !== undefined && !bytes[3] && !hasSignature(bytes, `${GZIP_SIGNATURE}\x08`))
+    return named(bytes, choices, content);
+  if (hasSignature(bytes, GZIP_SIGNATURE)) return read(...unpackGzip(name, bytes), choices, content);
+  const foreign = detectUnsupportedFormat(bytes);
+  // Lines such as "Q: When?" look like YAML.
+  const isProse = foreign === "YAML" && content.kind === "texts" && ending === "txt";
+  if (foreign !== undefined && !isProse) rejectFile(`The file is ${foreign}, which cannot be read: ${EXPORT_ADVICE}.`);
+  const [, signed] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
+  if (signed !== undefined) return signed(bytes, choices, content);
+  if (!isBinary(bytes, choices))
+    return content.readSheets(
+      content.findSheets(asUtf8(bytes, choices, content.kind === "texts"), ending, choices),
+      choices,
+    );
+  if (named !== undefined) return named(bytes, choices, content);
+  // The texts in a dump of MySQL may be bytes.
+  const sheets =
+    readSqlDumpSheets(bytes) ?? rejectFile(`The file is binary, in a format that cannot be read: ${EXPORT_ADVICE}.`);
+  return content.readSheets(sheets, choices);
+}
+
+/** Reads a file of any format. The result is a problem if the file is refused. */
+export async function readFileContent<Result extends object>(
+  name: string,
+  bytes: Uint8Array,
+  choices: VectorReadOptions,
+  content: ContentReader<Result>,
+): Promise<ReadResult<Result>> {
+  // In Node the bytes may be a Buffer. Its `slice` shares memory, while the `slice` of a Uint8Array copies.
+  const plain = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  try {
+    return { ok: true, ...(await read(name, plain, choices, content)) };
+  } catch (error) {
+    if (!(error instanceof VectorFileError)) throw error;
+    // A message may quote names from the file, which can contain line breaks and other control characters.
+    const message = removeControlCharacters(error.problem.message);
+    return { ok: false, problem: { ...error.problem, message } };
+  }
+}

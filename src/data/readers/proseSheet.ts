@@ -1,0 +1,175 @@
+/** Turns a text file into a sheet of texts: a delimited table if there is evidence for one, or else one item a line. */
+import { LINE_FEED, rejectEncoding, type TextLine, textStart, tryDecodeUtf8 } from "./bytes.ts";
+import { formatColumnNames, quoteCell } from "./cellParsing.ts";
+import {
+  type CsvDialect,
+  containsOnlyBytes,
+  createCellSplitter,
+  isConsoleDecoration,
+  scanRecords,
+  WHITESPACE_BYTES,
+} from "./delimitedRecords.ts";
+import {
+  CANDIDATE_SEPARATORS,
+  detectQuoting,
+  haveDecimalCommas,
+  takesRecords,
+  withDecimalPoint,
+} from "./dialectDetection.ts";
+import { readPreamble } from "./headerDetection.ts";
+import { countFilled, detectProseLayout, type ProseLayout } from "./proseLayout.ts";
+import { type RowSink, SAMPLE_ROWS, type Sheet } from "./sheet.ts";
+import { formatCountedNoun, formatRowLocation, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
+
+const [CARRIAGE_RETURN, QUOTE] = [13, 34];
+/** A separator that texts do not contain, so that each record is one cell. */
+const NO_SEPARATOR = "\x1f";
+const TABLE_EXTENSION = /^(?:[cpt]sv|tab)$/;
+/** Without a usual header, this share of the rows must have the same number of cells. */
+const MIN_EVENNESS = 0.6;
+
+/** The first records of a file, split in one dialect. */
+interface Trial extends ProseLayout {
+  readonly style: CsvDialect;
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** Replaces each CR that ends a line by itself. Positions stay the same, because messages name them. */
+function unifyLineEndings(file: Uint8Array): Uint8Array {
+  let bytes = file;
+  for (let at = file.indexOf(CARRIAGE_RETURN); at >= 0; at = file.indexOf(CARRIAGE_RETURN, at + 1)) {
+    if (file[file[at + 1] === CARRIAGE_RETURN ? at + 2 : at + 1] === LINE_FEED) continue;
+    if (bytes === file) bytes = file.slice();
+    bytes[at] = LINE_FEED;
+  }
+  return bytes;
+}
+
+function* scanFilledRecords(bytes: Uint8Array, style: CsvDialect, from: TextLine): Generator<TextLine> {
+  const nothing = [...WHITESPACE_BYTES, QUOTE, style.separator.charCodeAt(0)];
+  for (const record of scanRecords(bytes, style, from)) if (!containsOnlyBytes(bytes, record, nothing)) yield record;
+}
+
+function isBorder(bytes: Uint8Array, record: TextLine, { separator }: CsvDialect): boolean {
+  return separator === "|" && isConsoleDecoration(bytes, record);
+}
+
+/** Tolerates wrong quotes and encodings, which are reported when the rows are read. */
+function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial {
+  const [split, decoder] = [createCellSplitter(style), new TextDecoder()];
+  const rows: (readonly string[])[] = [];
+  const isValid = takesRecords(
+    scanFilledRecords(bytes, style, from),
+    (record) =>
+      !isBorder(bytes, record, style) &&
+      rows.push(split(decoder.decode(bytes.subarray(record.start, record.end)))) > SAMPLE_ROWS,
+  );
+  if (isValid || rows.length > 2) return { style, rows, ...detectProseLayout(rows) };
+  // Too few rows precede the wrong quote to show the layout.
+  const plain = tryDialect(bytes, from, { ...style, quotes: false });
+  const unquoted = plain.rows.map((row) => row.map((cell) => cell.replaceAll('"', "")));
+  return { style, rows: unquoted, ...detectProseLayout(unquoted), evenness: 0 };
+}
+
+/** Tells separators from punctuation. In a sentence, a comma is followed by a space or groups a number's digits. */
+function isSeparated(row: readonly string[], { separator, padded }: CsvDialect): boolean {
+  if (separator === "\t" || separator === "|") return countFilled(row) > 1;
+  const isInNumber = (at: number): boolean =>
+    separator === "," && /\d$/.test(row[at - 1] ?? "") && /^\d{3}\b/.test(row[at] ?? "");
+  return !padded && row.some((cell, at) => at > 0 && /^\S/.test(cell) && !isInNumber(at));
+}
+
+/** Without the extension of a table, it takes tabs or a usual header to split the lines. */
+function isTable({ style, rows, titles, knownNames, width, evenness }: Trial, isTableFile: boolean): boolean {
+  if (width < 2) return false;
+  const hasHeader = knownNames >= 1 && isSeparated(rows[titles] ?? [], style);
+  const hasCells = rows.filter((row) => isSeparated(row, style)).length * 2 > rows.length;
+  if (isTableFile) return hasHeader || hasCells || knownNames >= 2;
+  const isEven = evenness >= MIN_EVENNESS;
+  return (hasHeader && (isEven || knownNames >= 2)) || (style.separator === "\t" && hasCells && isEven);
+}
+
+function chooseDialect(bytes: Uint8Array, from: TextLine, ending: string, said: string | undefined): Trial {
+  const trySeparator = (separator: string): Trial => tryDialect(bytes, from, detectQuoting(bytes, from, separator));
+  if (said !== undefined) return trySeparator(said);
+  const isTableFile = TABLE_EXTENSION.test(ending);
+  const lines = tryDialect(bytes, from, { separator: NO_SEPARATOR, quotes: false });
+  const hasLine = (test: (line: string) => boolean): boolean => lines.rows.flat().some(test);
+  const [table] = CANDIDATE_SEPARATORS.filter((separator) => hasLine((line) => line.includes(separator)))
+    .map(trySeparator)
+    .filter((trial) => isTable(trial, isTableFile))
+    .toSorted(
+      (a, b) =>
+        b.knownNames - a.knownNames ||
+        b.evenness - a.evenness ||
+        Number(a.style.separator === ",") - Number(b.style.separator === ","),
+    );
+  if (table !== undefined) return table;
+  if (!isTableFile) return { ...lines, header: undefined, titles: 0 };
+  // In a column that was typed by hand, a sentence may begin with a quotation.
+  const quotes = detectQuoting(bytes, from, NO_SEPARATOR).quotes || !hasLine((line) => /^"[^"]+"[^"]/.test(line));
+  return tryDialect(bytes, from, { separator: NO_SEPARATOR, quotes });
+}
+
+/** A header with unusual names may look like a row. It is a header after all if the user names one of its cells. */
+function applyNamedColumns(trial: Trial, { textColumn = "", idColumn = "" }: VectorReadOptions): Trial {
+  const names = [textColumn, ...textColumn.split("+"), idColumn].filter((name) => /\p{L}/u.test(name));
+  const header = trial.rows[trial.titles]?.map((cell) => cell.trim());
+  return header?.some((cell) => names.includes(cell)) ? { ...trial, header: trial.header ?? header } : trial;
+}
+
+function describeLayout({ rows, titles, header, knownNames, width }: Trial): readonly string[] {
+  const notes = rows.slice(0, titles).map((row) => `${quoteCell(row.join(" ").trim())} above the table was left out.`);
+  if (header && knownNames < 1) notes.push(`The first row (${formatColumnNames(header)}) was read as the header.`);
+  if (!header && width > 1) notes.push("No header was recognised, so the first row was read as an item.");
+  return notes;
+}
+
+function feedRows(
+  bytes: Uint8Array,
+  from: TextLine,
+  trial: Trial,
+  { table, take, skipLines }: RowSink,
+): readonly string[] {
+  const { style, titles, header, width } = trial;
+  const split = createCellSplitter(style);
+  const shortRows: string[] = [];
+  let above = titles + Number(header !== undefined);
+  let end: number | undefined;
+  for (const record of scanFilledRecords(bytes, style, from)) {
+    let emptyLines = end === undefined ? 0 : -1;
+    for (let at = end ?? from.start; at < record.start; at += 1) if (bytes[at] === LINE_FEED) emptyLines += 1;
+    end = record.end;
+    if (isBorder(bytes, record, style)) continue;
+    above -= 1;
+    if (above < 0 && emptyLines > 0) skipLines?.(record.line - emptyLines, emptyLines);
+    if (above < 0 && table.passesOver()) continue;
+    const text = tryDecodeUtf8(bytes, record) ?? rejectEncoding(`Line ${record.line}`, record);
+    if (above >= 0) continue;
+    const [cells, place] = [split(text), formatRowLocation(table.rows + 1, record.line)];
+    if (countFilled(cells.slice(width)) > 0) {
+      const advice = `Put a text that contains ${quoteCell(style.separator)} into double quotes.`;
+      rejectFile(`${place} has ${formatCountedNoun(cells.length, "column")}, but the table has ${width}. ${advice}`);
+    }
+    if (cells.length < width) shortRows.push(place.toLowerCase());
+    take(cells, record.end / bytes.length, record.line);
+  }
+  const short = `Missing cells were read as empty in ${formatCountedNoun(shortRows.length, "row")} with fewer than ${width} columns, first in ${shortRows[0]}.`;
+  return [...describeLayout(trial), ...(shortRows.length > 0 ? [short] : [])];
+}
+
+/** `ending` is the file's extension. */
+export function readProseSheet(file: Uint8Array, ending: string, choices: VectorReadOptions): Sheet {
+  const bytes = unifyLineEndings(file);
+  const { separator } = readPreamble(bytes);
+  // Only the line "sep=;" is skipped, because an item or a header may begin with "#".
+  const [, second] = scanRecords(bytes);
+  const from = separator !== undefined && second ? second : { start: textStart(bytes), end: bytes.length, line: 1 };
+  // The chosen separator applies to the data file. A query file may use another.
+  const detected = chooseDialect(bytes, from, ending, (choices.queries ? undefined : choices.separator) ?? separator);
+  const trial = applyNamedColumns(detected, choices);
+  const { header, width, rows, titles } = trial;
+  const body = rows.slice(titles + Number(header !== undefined));
+  const sample = haveDecimalCommas(body) ? body.map((row) => row.map(withDecimalPoint)) : body;
+  return { header, width, sample, feed: (sink) => feedRows(bytes, from, trial, sink) };
+}

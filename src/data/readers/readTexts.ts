@@ -1,0 +1,179 @@
+/** Entry point for reading the texts of a file, which are embedded later. */
+import type { TextFile } from "../texts/textFile.ts";
+import { formatColumnNames, quoteCell } from "./cellParsing.ts";
+import { findRequestedIdColumn, rejectUnknownColumn, surveySheet } from "./columnDetection.ts";
+import {
+  describeDoubtedColumns,
+  holdsRowsOfNumbers,
+  looksLikeEmbedding,
+  suggestsVectors,
+} from "./embeddingDetection.ts";
+import { BINARY_EXTENSION } from "./fileExtension.ts";
+import { type ContentReader, readBeginning, readFileContent } from "./fileFormats.ts";
+import { readJsonSheets } from "./jsonTables.ts";
+import { findTextPaths } from "./jsonTextPaths.ts";
+import { readProseSheet } from "./proseSheet.ts";
+import type { Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
+import { readSqlDumpSheets } from "./sqlDump.ts";
+import {
+  findTextColumns,
+  formatTextColumns,
+  guessTextColumns,
+  guessTextIdColumn,
+  isPlainList,
+  listTextColumns,
+  measureText,
+} from "./textColumns.ts";
+import { readTextRows } from "./textRows.ts";
+import { findVectorCandidates, rowColumns, type VectorCandidate } from "./vectorColumns.ts";
+import { type ReadResult, rejectFile, type VectorReadOptions } from "./vectorTable.ts";
+
+interface TextSurvey {
+  /** Finds the embedded columns again; undefined for plain text. */
+  readonly textColumn: string | undefined;
+  /** True if the file also seems to have an embedding, which may be damaged. */
+  readonly hasEmbedding: boolean;
+}
+
+type TextTable = Omit<TextFile, "source"> & Pick<TextSurvey, "textColumn">;
+
+interface TextChoice extends TextSurvey {
+  readonly survey: SheetSurvey;
+  readonly columns: readonly SheetColumn[];
+  /** The names of the file's other tables with texts. */
+  readonly otherTables: readonly string[];
+}
+
+/** Matches beginnings that no sentence has, for files whose extension does not announce JSON or SQL. */
+const SURELY_JSON = /^[[\s]*\{\s*(["'])[^\n]*?\1\s*:|^\[[[\s]*"(?:[^"\\\n]|\\.)*"\s*(?:,|\]\s*$)|^\[\s*\n/;
+const SURELY_SQL = /;\s*$|\bVALUES\s*\(/im;
+
+function rejectVectorFormat(): never {
+  rejectFile("No texts can be read from this file: it holds only vectors, or it is damaged.");
+}
+
+const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
+  kind: "texts",
+  findSheets(text, ending, choices) {
+    if (BINARY_EXTENSION.test(ending) || ending === "vec") rejectVectorFormat();
+    const beginning = readBeginning(text);
+    if (/json/.test(ending) || SURELY_JSON.test(beginning)) return readJsonSheets(text, choices, ending, findTextPaths);
+    const dump = ending === "sql" || SURELY_SQL.test(beginning) ? readSqlDumpSheets(text) : undefined;
+    return dump ?? [readProseSheet(text, ending, choices)];
+  },
+  readMatrix: rejectVectorFormat,
+};
+
+function findNumbers(survey: SheetSurvey): readonly VectorCandidate[] {
+  return findVectorCandidates(survey, guessTextIdColumn(survey));
+}
+
+function hasEmbedding(survey: SheetSurvey): boolean {
+  const { sample, width } = survey.sheet;
+  // A list whose quotes are damaged spills over the last column.
+  const spilled = sample.map((row) => row.slice(width).join() || "none");
+  return (
+    holdsRowsOfNumbers({ cells: spilled }) ||
+    survey.columns.some((column) => suggestsVectors(column, survey)) ||
+    findNumbers(survey).some(({ vector }) => looksLikeEmbedding(survey, vector))
+  );
+}
+
+function estimateTextSize(survey: SheetSurvey): number {
+  const { rows = 0, sample } = survey.sheet;
+  return rowColumns(survey).reduce((sum, column) => sum + measureText(column), 0) * Math.max(1, rows / sample.length);
+}
+
+function formatTableName({ sheet }: SheetSurvey): string {
+  return sheet.path?.join(".") ?? "";
+}
+
+/** Takes the table with the most text, among those that have the user's columns. */
+function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): TextChoice {
+  const { textColumn: given, queries } = choices;
+  const surveys = sheets
+    .filter(({ sample }) => sample.length > 0)
+    .map((sheet) => surveySheet(sheet, {}))
+    .toSorted((a, b) => estimateTextSize(b) - estimateTextSize(a));
+  if (surveys.length === 0) rejectFile("The file has no rows.");
+  const chooseBy = (find: (survey: SheetSurvey) => readonly SheetColumn[] | undefined) =>
+    surveys.map((survey) => ({ survey, columns: find(survey) ?? [] })).filter(({ columns }) => columns.length > 0);
+  const guesses = chooseBy(guessTextColumns);
+  const [requested] = given === undefined ? [] : chooseBy((survey) => findTextColumns(survey, given, choices));
+  // The option describes the data file, so a query file need not match it.
+  if (given !== undefined && requested === undefined && !queries) {
+    if (surveys.every(isPlainList))
+      rejectFile(`The file is a list of texts without a header, so it has no column ${quoteCell(given)}.`);
+    rejectUnknownColumn("text-column", given, surveys);
+  }
+  const { survey, columns } =
+    requested ?? guesses[0] ?? rejectFile("No texts were found: the first rows have only ids, numbers or empty cells.");
+  const names = new Set(guesses.map((guess) => formatTableName(guess.survey)));
+  // The same names could find other columns in a larger table.
+  const found = survey === surveys[0] ? formatTextColumns(survey, columns, choices) : undefined;
+  return {
+    survey,
+    columns,
+    textColumn: requested ? given : found,
+    hasEmbedding: surveys.some(hasEmbedding),
+    otherTables: [...names].filter((name) => name !== "" && name !== formatTableName(survey)),
+  };
+}
+
+function chooseIds(survey: SheetSurvey, choices: VectorReadOptions): SheetColumn | undefined {
+  const { idColumn, queries } = choices;
+  if (queries) return undefined;
+  if (idColumn === undefined) return guessTextIdColumn(survey);
+  return findRequestedIdColumn(survey, idColumn, choices) ?? rejectUnknownColumn("id-column", idColumn, [survey]);
+}
+
+/** For example: `Ids: "id". Embedded texts: "question" and "answer".` */
+function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetColumn | undefined): string {
+  const describe = ({ at, name }: SheetColumn): string => (name ? quoteCell(name) : `column ${at + 1}`);
+  const texts = isPlainList(survey)
+    ? `each ${survey.sheet.fields ? "string" : "line"}`
+    : columns.map(describe).join(" and ");
+  const table = otherTables.length > 0 && formatTableName(survey);
+  return `Ids: ${id ? describe(id) : "row numbers"}. Embedded texts: ${texts}${table ? ` of ${quoteCell(table)}` : ""}.`;
+}
+
+async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<TextTable> {
+  const choice = chooseTexts(sheets, choices);
+  const { survey, columns, textColumn, otherTables } = choice;
+  const id = chooseIds(survey, choices);
+  const { ids, texts, notes, isNumbered } = await readTextRows(survey.sheet, columns, id, choices);
+  const numbers = findNumbers(survey)
+    .filter(({ length }) => length > 1)
+    .flatMap(({ vector }) => vector);
+  return {
+    ids,
+    texts,
+    textColumn,
+    taken: describeChoice(choice, isNumbered ? undefined : id),
+    textColumns: listTextColumns(survey).flatMap((column) => formatTextColumns(survey, [column], choices) ?? []),
+    columns: survey.sheet.header?.filter(Boolean) ?? [],
+    notes: [
+      ...notes,
+      otherTables.length > 0 && `Other tables with texts were left out: ${formatColumnNames(otherTables)}.`,
+      numbers.length > 0 &&
+        (choice.hasEmbedding ? "The file's own vectors are not used." : describeDoubtedColumns(numbers)),
+    ].filter((note) => note !== false),
+    hasNumbers: numbers.length > 0,
+  };
+}
+
+/** Looks only at the first rows. The result is a problem if they have no texts. */
+export function surveyTexts(
+  name: string,
+  bytes: Uint8Array,
+  choices: VectorReadOptions,
+): Promise<ReadResult<TextSurvey>> {
+  return readFileContent<TextSurvey>(name, bytes, choices, {
+    ...TEXT_FORMATS,
+    readSheets: async (sheets) => chooseTexts(sheets, choices),
+  });
+}
+
+export function readTexts(name: string, bytes: Uint8Array, choices: VectorReadOptions): Promise<ReadResult<TextTable>> {
+  return readFileContent(name, bytes, choices, { ...TEXT_FORMATS, readSheets: readTextSheets });
+}

@@ -1,0 +1,140 @@
+/** Chooses the columns whose texts are embedded, and the column with their ids. */
+import { cellLabel, isNumeric } from "./cellValues.ts";
+import { columnNamed, guessIdColumn, holdsHashes, isDistinct, NO_TEXT } from "./columnDetection.ts";
+import { BODY_NAMES, HEADING_NAMES, isIdName, isQuantityName, splitColumnName } from "./columnNames.ts";
+import { countWords, holdsRowsOfNumbers, shareOfCells } from "./embeddingDetection.ts";
+import { profileColumn } from "./idDetection.ts";
+import type { SheetColumn, SheetSurvey } from "./sheet.ts";
+import type { VectorReadOptions } from "./vectorTable.ts";
+
+/** A column with a usual name is preferred unless another one has this many times as much text. */
+const NAME_WEIGHT = 3;
+/** Matches the words in names such as `author_name`, which describe something other than the item. */
+const OTHER_SUBJECT = /^(?:user|author|first|last|file|category|brand|customer|reviewer|host|label|instructor|screen)$/;
+
+/** The text of a row: its filled cells, each on a new line, with the same line endings in every file. */
+export function joinTextCells(cells: readonly unknown[], columns: readonly SheetColumn[]): string {
+  const texts = columns.map(({ at }) => cellLabel(cells[at])?.trim());
+  return texts
+    .filter(Boolean)
+    .join("\n")
+    .replace(/\r{1,2}\n|\r/g, "\n");
+}
+
+/** Finds the columns of a `textColumn`: names or numbers, joined by "+". The longest name that matches wins. */
+export function findTextColumns(
+  survey: SheetSurvey,
+  given: string,
+  choices: VectorReadOptions,
+): readonly SheetColumn[] | undefined {
+  const find = (name: string): SheetColumn | undefined =>
+    name.trim() === ""
+      ? undefined
+      : (columnNamed(survey, name, choices) ??
+        columnNamed(survey, name.trim(), choices) ??
+        survey.columns[Number(name) - 1]);
+  const parts = given.split("+");
+  for (let count = parts.length; count > 0; count -= 1) {
+    const first = find(parts.slice(0, count).join("+"));
+    if (first === undefined) continue;
+    const rest = count === parts.length ? [] : findTextColumns(survey, parts.slice(count).join("+"), choices);
+    return rest && [first, ...rest];
+  }
+  return undefined;
+}
+
+/** True for plain text and for a list of strings, which have no columns to choose from. */
+export function isPlainList({ columns }: SheetSurvey): boolean {
+  return columns.length === 1 && !columns[0]?.name;
+}
+
+/** The `textColumn` that finds exactly these columns. Uses numbers where names are missing or ambiguous. */
+export function formatTextColumns(
+  survey: SheetSurvey,
+  columns: readonly SheetColumn[],
+  choices: VectorReadOptions,
+): string | undefined {
+  if (isPlainList(survey)) return undefined;
+  const spellings = [columns.map(({ at, name }) => name || at + 1), columns.map(({ at }) => at + 1)];
+  return spellings
+    .map((parts) => parts.join("+"))
+    .find((given) => {
+      const found = findTextColumns(survey, given, choices);
+      return found?.length === columns.length && found.every((column, at) => column === columns[at]);
+    });
+}
+
+/** The number of characters in a column's different texts, without dates, hashes and addresses. */
+export function measureText({ cells }: SheetColumn): number {
+  const texts = [...new Set(cells.map((cell) => cellLabel(cell)?.trim() ?? ""))];
+  const isText = (text: string): boolean => !NO_TEXT.test(text) && !/^(?:\w+:\/\/|[\w.]+@)\S+$/.test(text);
+  return texts.filter(isText).reduce((sum, text) => sum + text.length, 0);
+}
+
+/** The position among `names` of the last word of a column's name, or Infinity. Whole names come first. */
+export function rankColumnName(name: string | undefined, names: readonly string[]): number {
+  // "question_text" is a question, and "title_en" a title.
+  const words = splitColumnName(
+    name?.replace(/(?<=question|title|answer)[\s_]?text$|[\s_.]en$|(?<=^about)[\s_].*/i, ""),
+  );
+  const rank = names.findIndex((each) => [each, `${each}s`].includes(words.at(-1) ?? ""));
+  if (rank < 0 || words.some((word) => OTHER_SUBJECT.test(word))) return Number.POSITIVE_INFINITY;
+  return words.length === 1 ? rank : rank + names.length / 4;
+}
+
+export function listTextColumns({ columns }: SheetSurvey): readonly SheetColumn[] {
+  return columns.filter(
+    (column) =>
+      (column.kind === "text" || columns.length === 1) &&
+      measureText(column) > 0 &&
+      !holdsHashes(column) &&
+      !holdsRowsOfNumbers(column),
+  );
+}
+
+/** Finds a column of real ids. Unlike beside vectors, a title does not qualify just because it is unique. */
+export function guessTextIdColumn(survey: SheetSurvey): SheetColumn | undefined {
+  const mayBeId = ({ name = "-", cells, at }: SheetColumn): boolean =>
+    (isIdName(name) || at === survey.sheet.keys?.column) &&
+    !/^words?$/i.test(name) &&
+    shareOfCells(cells, (text) => countWords(text) > (/\d/.test(text) ? 2 : 1)) < 0.5;
+  const [first, second] = survey.columns;
+  if (first === undefined || second === undefined) return undefined;
+  const columns = survey.columns.map(
+    (column): SheetColumn => (mayBeId(column) ? column : { ...column, kind: "other" }),
+  );
+  const { id } = guessIdColumn({ ...survey, columns });
+  if (id !== undefined && mayBeId(id)) return id;
+  const areCodes = isNumeric(first.kind)
+    ? first.kind === "integer" && (!first.name || profileColumn(first.cells).counting)
+    : holdsHashes(first) || shareOfCells(first.cells, (text) => /^[a-z][a-z_-]*\d[\w.-]*$/i.test(text)) === 1;
+  const isContent = isQuantityName(first.name) || /name|title|question|text/i.test(first.name ?? "");
+  return areCodes && !isContent && isDistinct(first) ? first : undefined;
+}
+
+/** A heading and a body if both have usual names, or else the most descriptive column. Empty if there are no texts. */
+export function guessTextColumns(survey: SheetSurvey): readonly SheetColumn[] {
+  const id = guessTextIdColumn(survey);
+  const free = listTextColumns(survey).filter((column) => column !== id);
+  const findNamed = (names: readonly string[]): SheetColumn | undefined =>
+    free
+      .filter(({ name }) => Number.isFinite(rankColumnName(name, names)))
+      .toSorted((a, b) => rankColumnName(a.name, names) - rankColumnName(b.name, names))[0];
+  const [heading, body] = [findNamed(HEADING_NAMES), findNamed(BODY_NAMES)];
+  if (heading && body) return [heading, body];
+  // JSON may hold settings instead of items: a single object, or records with neither usual names nor phrases.
+  const { form, sample, fields } = survey.sheet;
+  const hasPhrases = free.some(({ cells }) => shareOfCells(cells, (text) => /\s|\P{ASCII}/u.test(text)) > 0);
+  const hasItems =
+    form !== "record" && (hasPhrases || (heading !== undefined && sample.length > 1) || isPlainList(survey));
+  const isQuestion = /^(?:question|query)$/i.test(heading?.name ?? "");
+  if (fields && !body && !hasItems && !isQuestion) return [];
+  const scored = free.map((column) => ({
+    column,
+    score: measureText(column) * (column === (heading ?? body) ? NAME_WEIGHT : 1),
+  }));
+  return scored
+    .toSorted((a, b) => b.score - a.score)
+    .slice(0, 1)
+    .map(({ column }) => column);
+}

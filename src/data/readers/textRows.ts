@@ -1,0 +1,122 @@
+/** Reads an id and a text from each row of a sheet, within the limits on rows and characters. */
+import { hasWords } from "../texts/textEmbedder.ts";
+import { quoteCell } from "./cellParsing.ts";
+import { cellLabel } from "./cellValues.ts";
+import { describeColumn } from "./columnDetection.ts";
+import type { RowSink, Sheet, SheetColumn } from "./sheet.ts";
+import { PROGRESS_INTERVAL_ROWS } from "./tableBuilder.ts";
+import { joinTextCells } from "./textColumns.ts";
+import {
+  describeSample,
+  describeSkippedRows,
+  formatRowLocation,
+  isInSample,
+  MAX_ROWS,
+  rejectFile,
+  rejectTooManyRows,
+  type VectorReadOptions,
+} from "./vectorTable.ts";
+
+/** Limit on the length of all texts together. Every replica holds a copy of them. */
+export const MAX_TOTAL_CHARACTERS = 20_000_000;
+
+export interface TextRows {
+  readonly ids: readonly string[];
+  readonly texts: readonly string[];
+  readonly notes: readonly string[];
+  /** True if the ids are row numbers. */
+  readonly isNumbered: boolean;
+}
+
+interface TextRow {
+  readonly number: number;
+  readonly place: string;
+  readonly id: string;
+  readonly text: string;
+}
+
+function findIdProblem(rows: readonly TextRow[], column: SheetColumn): string | undefined {
+  const seen = new Set<string>();
+  for (const { id, place } of rows) {
+    if (id === "" || seen.has(id))
+      return `${describeColumn(column)} ${id === "" ? "is empty" : `repeats ${quoteCell(id)}`} in ${place.toLowerCase()}`;
+    seen.add(id);
+  }
+  return undefined;
+}
+
+function rejectTooMuchText(place: string, rowsThatFit: number): never {
+  const limit = MAX_TOTAL_CHARACTERS.toLocaleString("en-US");
+  rejectFile(
+    `At most ${limit} characters of text can be loaded, and the file exceeds that in ${place.toLowerCase()}.`,
+    rowsThatFit > 0 ? { samples: [{ first: rowsThatFit }] } : {},
+  );
+}
+
+/** If a guessed id is missing or repeated, the rows are numbered instead, so that no text is lost. */
+export async function readTextRows(
+  sheet: Sheet,
+  columns: readonly SheetColumn[],
+  id: SheetColumn | undefined,
+  choices: VectorReadOptions,
+): Promise<TextRows> {
+  const { sample, idColumn, onProgress } = choices;
+  const rows: TextRow[] = [];
+  let [skipped, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
+  const skip = (place: string, count: number): void => {
+    if (!isInSample(table.rows, sample)) return;
+    firstSkipped ||= place;
+    skipped += count;
+  };
+  const table: RowSink["table"] = {
+    rows: 0,
+    passesOver() {
+      if (isInSample(table.rows, sample) && !exceedsLimit) return false;
+      table.rows += 1;
+      return true;
+    },
+    leaveOut(place) {
+      skip(place, 1);
+      table.rows += 1;
+    },
+  };
+  const sheetNotes = await sheet.feed({
+    table,
+    choices,
+    id: id?.at,
+    wanted: columns.concat(id ?? []).map(({ at }) => at),
+    dimension: 0,
+    skipLines: (line, count) => skip(`Line ${line}`, count),
+    take(cells, share, line) {
+      if (table.passesOver()) return;
+      if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(share);
+      const [place, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
+      if (!hasWords(text)) return table.leaveOut(place);
+      characters += text.length;
+      if (characters > MAX_TOTAL_CHARACTERS) rejectTooMuchText(place, rows.length);
+      rows.push({ number: table.rows, place, text, id: (id && cellLabel(cells[id.at])?.trim()) ?? "" });
+      exceedsLimit = rows.length > MAX_ROWS;
+      table.rows += 1;
+    },
+  });
+  if (exceedsLimit) rejectTooManyRows(table.rows, 0);
+  if (rows.length === 0) rejectFile("No texts were found: the chosen cells have no letters or digits.");
+  const idProblem = id && findIdProblem(rows, id);
+  if (idProblem && idColumn !== undefined) rejectFile(`${idProblem}. Choose another column for the ids.`);
+  const isNumbered = id === undefined || idProblem !== undefined;
+  const notes = [
+    sample && describeSample(sample, rows.length, table.rows),
+    skipped > 0 && describeSkippedRows("without text", skipped, firstSkipped),
+    idProblem && `${idProblem}, so it is not used for ids. Rows are numbered from 0.`,
+    sheet.width > 1 &&
+      /^(?:grand )?(?:totals?|sum):?$/i.test(rows.at(-1)?.text ?? "") &&
+      "The last row may be a total. It was read as an item.",
+    ...sheetNotes,
+  ].filter((note) => typeof note === "string");
+  return {
+    ids: rows.map((row) => (isNumbered ? String(row.number) : row.id)),
+    texts: rows.map(({ text }) => text),
+    notes,
+    isNumbered,
+  };
+}
