@@ -1,4 +1,5 @@
 /** Launches the same browser for benchmarks as the tests use. */
+import { readFileSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { browserFlags, findBrowser } from "../support/findBrowser.ts";
 
@@ -10,4 +11,19 @@ export async function withBrowser<Result>(work: (browser: Browser) => Promise<Re
   } finally {
     await browser.close();
   }
+}
+
+/** Reads the CPU time and the resident memory of the page's process. Only Linux reports the memory this way. */
+export async function watchProcess(browser: Browser) {
+  const session = await browser.newBrowserCDPSession();
+  const listRenderers = async () =>
+    (await session.send("SystemInfo.getProcessInfo")).processInfo.filter(({ type }) => type === "renderer");
+  const renderers = await listRenderers();
+  const readMegabytes = (id: number) =>
+    Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1]) / 1_024;
+  return {
+    readCpuSeconds: async () => (await listRenderers()).reduce((sum, { cpuTime }) => sum + cpuTime, 0),
+    readMemory: () =>
+      process.platform === "linux" ? Math.max(...renderers.map(({ id }) => readMegabytes(id))) : Number.NaN,
+  };
 }

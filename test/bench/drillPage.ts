@@ -1,11 +1,9 @@
-/** Measures one failover drill on the page, from opening its link: the time, the memory and the page's responsiveness. */
-import { readFileSync } from "node:fs";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
 import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
 import { nameClusters } from "../../src/data/drill/setupText.ts";
 import { FALLBACK_NOTICE } from "../../src/host/kernel.ts";
-import { withBrowser } from "./browser.ts";
+import { watchProcess, withBrowser } from "./browser.ts";
 import { LEADER_SELECTOR, withPage } from "./pageHelpers.ts";
 
 const MEMORY_SAMPLE_INTERVAL_MS = 500;
@@ -78,21 +76,6 @@ function timeSuggestions(page: Page): Promise<SuggestionTimings> {
         requestAnimationFrame(onFrame);
       }),
   );
-}
-
-/** Reads the CPU time and the resident memory of the page's process. Only Linux reports the memory this way. */
-async function watchProcess(browser: Browser) {
-  const session = await browser.newBrowserCDPSession();
-  const listRenderers = async () =>
-    (await session.send("SystemInfo.getProcessInfo")).processInfo.filter(({ type }) => type === "renderer");
-  const renderers = await listRenderers();
-  const readMegabytes = (id: number) =>
-    Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1]) / 1_024;
-  return {
-    readCpuSeconds: async () => (await listRenderers()).reduce((sum, { cpuTime }) => sum + cpuTime, 0),
-    readMemory: () =>
-      process.platform === "linux" ? Math.max(...renderers.map(({ id }) => readMegabytes(id))) : Number.NaN,
-  };
 }
 
 /** Uses a new browser, so that no result comes from a cache. */

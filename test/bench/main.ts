@@ -3,7 +3,7 @@
  * ratios on one machine, never by absolute times. Optional arguments:
  *
  * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`,
- *   `drill-200`, `texts`: run only these benchmarks.
+ *   `drill-200`, `texts`, `texts-page`: run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `drill-against DIR`: compare the speed of drills with another checkout, which must be built.
@@ -30,6 +30,7 @@ import { benchmarkPhones } from "./phones.ts";
 import { benchmarkSeeking } from "./scrubbing.ts";
 import { benchmarkSearch } from "./search.ts";
 import { benchmarkTextEmbedding } from "./textEmbedding.ts";
+import { benchmarkTextImport } from "./textImport.ts";
 import { benchmarkWhatIf } from "./whatIf.ts";
 
 const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>> = {
@@ -41,6 +42,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   seek: benchmarkSeeking,
   search: benchmarkSearch,
   texts: benchmarkTextEmbedding,
+  "texts-page": benchmarkTextImport,
   hnsw: benchmarkHnsw,
   map: benchmarkEmbeddingMap,
   link: benchmarkLinkSize,

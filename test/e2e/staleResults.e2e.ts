@@ -99,7 +99,7 @@ test("a real client search under the quorum policy lists the replicas that took 
 test("a stale replica still recommends a deleted product", { tag: "@long" }, async ({ still: page }) => {
   const shop = await openShop(page);
   const shelf = shop.getByRole("list", { name: "You might also like" });
-  await expect(shop.getByText(/^Correct\. r1 recommends the correct products\.$/)).toBeVisible();
+  await expect(shop.getByText(/^Correct\. r1 recommends the correct items\.$/)).toBeVisible();
   await expect(shop.getByText("correct", { exact: true })).toBeVisible();
   const first = (await shelf.getByRole("button").first().locator(".breaks").first().innerText()).trim();
 

@@ -198,7 +198,7 @@ function narrateWrongAnswer(
   }
   return {
     sentence: `${who}’s index missed a match.`,
-    reason: "It checks only some of the products.",
+    reason: "It checks only some of the items.",
     ...next,
   };
 }
@@ -266,7 +266,7 @@ function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, pr
       : preview.behind !== undefined &&
           (!receivesWrites(context, replica) || (isSlow(replica) && hasBacklog(context, replica)))
         ? "Its missing writes do not affect them."
-        : "Every product in them is up to date.",
+        : "Every item in them is up to date.",
     ...suggestNextStep(context, replica),
   };
 }

@@ -174,8 +174,8 @@ function describeLoss(window: RecommendationList): string | undefined {
 
 function describeCorrectResult({ cards, unconfirmed }: RecommendationList): string {
   return unconfirmed.length > 0 || cards.some(({ mark }) => mark === "unconfirmed")
-    ? "the correct products, including writes that are not yet acknowledged"
-    : "the correct products";
+    ? "the correct items, including writes that are not yet acknowledged"
+    : "the correct items";
 }
 
 /** One line that explains the recommendations on a result's page. */
@@ -210,6 +210,6 @@ function describeStanding({ replicaId, role, term }: ReplicaSummary): string {
 }
 
 function whyEmpty({ lagEntries, vectorCount }: ReplicaSummary): string {
-  if (vectorCount > 1) return "nothing is similar to this product";
+  if (vectorCount > 1) return "nothing is similar to this item";
   return lagEntries > 0 ? `it has not applied ${plural(lagEntries, "write")}` : "it has no data";
 }

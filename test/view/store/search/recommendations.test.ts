@@ -66,7 +66,7 @@ describe("the recommendation list", () => {
     const window = windowOf(asked(shelf, shelf));
     expect(window.state).toBe("right");
     expect(window.cards.map(({ item }) => item.id)).toEqual(["Fern mug", "Oak bowl"]);
-    expect(explainRecommendations(window, summary())).toBe("r3 recommends the correct products.");
+    expect(explainRecommendations(window, summary())).toBe("r3 recommends the correct items.");
   });
 
   it("reports a deleted product and how far behind the replica is", () => {
@@ -125,7 +125,7 @@ describe("the recommendation list", () => {
     expect(window).toMatchObject({ state: "right", missing: [], unconfirmed: [{ id: "Oak bowl" }] });
     expect(window.cards.map(({ mark }) => mark)).toEqual(["unconfirmed", undefined]);
     expect(explainRecommendations(window, summary())).toBe(
-      "r3 recommends the correct products, including writes that are not yet acknowledged.",
+      "r3 recommends the correct items, including writes that are not yet acknowledged.",
     );
     expect(windowOf(comparison)).toMatchObject({ state: "wrong", missing: [{ id: "Oak bowl" }] });
   });

@@ -61,7 +61,7 @@ function SampleOffer({ file, loading }: { readonly file: TextFile; readonly load
   if (samples.length === 0) return null;
   return (
     <div className="line wrap">
-      {every > 1 ? <p className="note">The model may need minutes for {formatCount(rows)} texts.</p> : null}
+      {every > 1 ? <p className="note wide">The model may need minutes for {formatCount(rows)} texts.</p> : null}
       {(loading.hasFile ? samples : []).map((sample) => (
         <Button key={describeSample(sample)} onClick={() => readAgain({ ...choices, sample })}>
           {describeSample(sample)}
@@ -75,7 +75,7 @@ export function TextEmbedderFields({ file, loading, failure }: FieldsProps & { r
   const { usesModel, setUsesModel } = loading;
   return (
     <div className="rows">
-      <div className="line wrap">
+      <div className="row wrap gap-3">
         <span aria-hidden="true">Search by</span>
         <SegmentedControl
           label="Search by"

@@ -78,7 +78,7 @@ function FirstRows({ read }: { readonly read: ParsedFile }) {
   const { ids, texts } = "table" in read ? read.table : read.textFile;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
-    <section className="scrolls" aria-label="First rows" tabIndex={0}>
+    <section className="scrolls fixed" aria-label="First rows" tabIndex={0}>
       <table className="facts wide">
         <caption className="only-read">First rows</caption>
         <thead>
@@ -197,12 +197,17 @@ export function Preview({ phase: { read, problem, recognition }, loading, stays,
       ) : (
         <TextEmbedderFields file={read.textFile} loading={loading} failure={problem} />
       )}
-      {problem === undefined ? null : <FieldError>{problem}</FieldError>}
+      {problem === undefined ? null : <FieldError id="import-problem">{problem}</FieldError>}
       <p className="note">{stays}</p>
       <div className="line wrap last">
         {loading.hasFile ? <Button onClick={() => setShowsColumns(true)}>Choose columns…</Button> : null}
         <Button onClick={loading.changeFile}>Change file</Button>
-        <Button kind="main" ref={button} aria-describedby={recognition && "recognition"} onClick={start}>
+        <Button
+          kind="main"
+          ref={button}
+          aria-describedby={problem === undefined ? recognition && "recognition" : "import-problem"}
+          onClick={start}
+        >
           Start the run
         </Button>
       </div>

@@ -134,7 +134,7 @@ describe("a run with imported vectors", () => {
     });
     act(() => openResult({ store }, undefined));
     expect(await screen.findByRole("article", { name: "größe 0" })).toBeVisible();
-    await user.type(screen.getByRole("textbox", { name: "Product" }), "row-41");
+    await user.type(screen.getByRole("textbox", { name: "Find another item" }), "row-41");
     await user.click(await screen.findByRole("button", { name: /row-41/ }));
     expect(await screen.findByRole("article", { name: "☃ snow 41" })).toBeVisible();
     expect(session.searches.at(-1)).toEqual(getLoadedDataset(table.data).items[41]?.drafts[0]?.embedding);

@@ -206,7 +206,7 @@ describe("the product page", () => {
     await user.keyboard("/");
     await user.click(await screen.findByRole("button", { name: /^Larch trail shoe/ }));
     const panel = screen.getByRole("region", { name: "Search panel" });
-    expect(await within(panel).findByText(/recommends the correct products/)).toBeVisible();
+    expect(await within(panel).findByText(/recommends the correct items/)).toBeVisible();
     await user.selectOptions(within(panel).getByRole("combobox", { name: "Preview from" }), "r2 only");
     expect(within(panel).getByRole("status")).toHaveTextContent(/^Wrong\.$/);
     expect(within(panel).getByText(/r2 .*it still recommends Tin cup, which was deleted\./)).toBeVisible();
@@ -240,7 +240,7 @@ describe("the product page", () => {
     session.itemsNow = items.slice(0, 3);
     await user.selectOptions(panel.getByRole("combobox", { name: "Preview from" }), "r2 only");
     await user.click(panel.getByRole("button", { name: /Tin cup/ }));
-    expect(await panel.findByRole("article", { name: "Tin cup" })).toHaveTextContent("This product was deleted.");
+    expect(await panel.findByRole("article", { name: "Tin cup" })).toHaveTextContent("This item was deleted.");
     expect(session.searches.at(-1)).toEqual(Float32Array.from([0, 0.1, 1]));
 
     const comparison = aComparison();
@@ -257,7 +257,7 @@ describe("the product page", () => {
     await user.selectOptions(panel.getByRole("combobox", { name: "Product" }), "Larch trail shoe");
     await user.click(await panel.findByRole("button", { name: /Lighthouse umbrella/ }));
     const article = await panel.findByRole("article", { name: "Lighthouse umbrella" });
-    expect(article).toHaveTextContent("No write of this product has been acknowledged yet.");
+    expect(article).toHaveTextContent("No write of this item has been acknowledged yet.");
   });
 
   it("reloads the product list when it is opened, but not on every poll", async () => {

@@ -55,12 +55,14 @@ function Suggestions(): ReactNode {
 
 function Results(): ReactNode {
   const isOfShards = useView(isShardOverview);
-  const vector = useView((state) => state.query.vector);
+  const { vector, problem } = useView((state) => state.query);
+  const isAnswered = useView((state) => state.comparison !== undefined);
   const showsOptions = useView(selectSearchPage) === "options";
   const sent = useView(selectSentSearch);
   const isFollowing = useView((state) => state.isFollowing && !areResultMarksHidden(state));
   if (isOfShards && (vector !== undefined || showsOptions)) return <ShardSearch />;
   if (vector === undefined) return <Suggestions />;
+  if (problem !== undefined && !isAnswered) return null;
   if (!showsOptions && sent !== undefined) return <SentSearch search={sent} />;
   return (
     <>

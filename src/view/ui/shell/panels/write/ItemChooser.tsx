@@ -4,6 +4,7 @@ import { useShallow } from "zustand/react/shallow";
 import { itemNames } from "../../../../../data/itemNames.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { formatTextBody } from "../../../../narration/search/productNotes.ts";
 import { findLossTimes } from "../../../../narration/writes/lossTimes.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
@@ -21,7 +22,7 @@ function describeContent({ latest }: FollowedItem): string {
   if (latest === undefined) return "Nobody has written it yet.";
   const { payload } = latest;
   if (payload.kind === "product") return payload.description;
-  return payload.kind === "colour" ? payload.hex : payload.text;
+  return payload.kind === "colour" ? payload.hex : formatTextBody(payload) || payload.text;
 }
 
 export function ItemChooser({ label, item, list, problemId }: ItemChooserProps): ReactNode {

@@ -80,7 +80,7 @@ function RowFields({ fields, problems, keepsVector, embedsText, onChange }: Item
     <InputField
       label="Text"
       problem={problems.description ?? (embedsText ? problems.name : undefined)}
-      rows={embedsText ? 6 : 3}
+      rows={embedsText ? 5 : 3}
       value={fields.description}
       onText={(description) => onChange({ description })}
     />

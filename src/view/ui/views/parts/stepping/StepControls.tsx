@@ -60,7 +60,7 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
         <p className="note">
           {showsAll ? "Next step shows everything. " : "Next step skips votes. "}
           <LinkButton onPress={() => setShowsAll(!showsAll)}>
-            {showsAll ? "Only this product" : "Show everything"}
+            {showsAll ? "Only this item" : "Show everything"}
           </LinkButton>
         </p>
       ) : null}

@@ -18,7 +18,7 @@ export function ProductChooser({ list, product }: { readonly list: ProductList; 
   const open = (item: Item | undefined): void => openResult({ store }, item);
   if (isImportedDataset(dataset)) {
     const choose = (id: string) => open(findImportedItem(dataset, id, receipts));
-    return <RowFinder data={dataset} label="Product" showsFirst={false} onChoose={({ id }) => choose(id)} />;
+    return <RowFinder data={dataset} label="Find another item" showsFirst={false} onChoose={({ id }) => choose(id)} />;
   }
   return (
     <SelectField

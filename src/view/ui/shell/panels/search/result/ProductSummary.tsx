@@ -7,11 +7,11 @@ import { formatProductCategory, formatProductSubtitle, ProductTile } from "./Pro
 
 const standingText: Readonly<Record<ProductStatus, string>> = {
   known: "",
-  deleted: "This product was deleted.",
-  unconfirmed: "No write of this product has been acknowledged yet.",
-  lost: "The latest write of this product was acknowledged, then permanently lost.",
-  deleteLost: "This product’s deletion was acknowledged, then permanently lost.",
-  nowhere: "No replica finds this product any more. It was deleted or changed.",
+  deleted: "This item was deleted.",
+  unconfirmed: "No write of this item has been acknowledged yet.",
+  lost: "The latest write of this item was acknowledged, then permanently lost.",
+  deleteLost: "This item’s deletion was acknowledged, then permanently lost.",
+  nowhere: "No replica finds this item any more. It was deleted or changed.",
 };
 
 interface ProductSummaryProps {
@@ -29,10 +29,15 @@ export function ProductSummary({ item, unpriced, standing = "known" }: ProductSu
       <div>
         <p className="small quiet breaks">{formatProductCategory(payload)}</p>
         <h3 className="large">{payload.name}</h3>
-        <p className="strong">{unpriced ?? formatProductSubtitle(payload)}</p>
+        <p className="strong">{unpriced ?? (payload.kind === "row" ? "" : formatProductSubtitle(payload))}</p>
       </div>
       {standing === "known" ? null : <p className="small warning whole-row">{standingText[standing]}</p>}
       {payload.kind === "product" ? <p className="small quiet whole-row">{payload.description}</p> : null}
+      {payload.kind === "row" ? (
+        <p className="whole-row breaks">
+          {payload.text.slice(payload.text.startsWith(payload.name) ? payload.name.length : 0)}
+        </p>
+      ) : null}
     </article>
   );
 }

@@ -1,6 +1,7 @@
 /** A tile with a product's picture, colour or initials, and helpers for its captions. */
 
 import type { ItemPayload } from "../../../../../../model/protocol/item.ts";
+import { formatTextBody } from "../../../../../narration/search/productNotes.ts";
 import { formatPrice } from "../../../../../store/format.ts";
 import { findProductImage } from "../../../../drawing/productImages/findProductImage.ts";
 import { ProductImage } from "../../../../drawing/productImages/ProductImage.tsx";
@@ -45,8 +46,7 @@ export function formatProductSubtitle(payload: ItemPayload): string {
     case "colour":
       return payload.hex;
     case "row":
-      // A short text is the same as the name.
-      return payload.text === payload.name ? "" : payload.text.slice(0, 60);
+      return formatTextBody(payload).replace(/^(.{59}).{2,}/su, "$1…");
   }
 }
 
