@@ -6,7 +6,8 @@ import { replaceRequired } from "./requiredMatches.ts";
 
 /** The copyright lines of packages under the MIT licence that have no licence file, from their scripts' headers. */
 const MIT_COPYRIGHTS: Readonly<Record<string, string>> = {
-  "onnxruntime-web": "Copyright (c) Microsoft Corporation. All rights reserved.",
+  "onnxruntime-web": `Copyright (c) Microsoft Corporation. All rights reserved.
+For the libraries in its wasm file, see https://github.com/microsoft/onnxruntime/blob/main/ThirdPartyNotices.txt`,
 };
 
 const PACKAGE_FOLDER = /^(?!\0).*\/node_modules\/(@[^/]+\/)?[^/]+/;
