@@ -52,7 +52,7 @@ function isEmbeddingList(column: SheetColumn): boolean {
   const { name, cells, kind, rank, packing } = column;
   const lists = cells.map((cell) => parseCellVector(cell, packing)).filter(isPresentVector);
   if (hasNameWord(column, VECTOR_WORD) || lists.every(({ length }) => length >= WIDE_TABLE_MIN_COLUMNS)) return true;
-  if (lists.every(({ length }) => length === 1)) return false;
+  if (lists.every(({ length }) => length === 1)) return rank < 3;
   // "9,50" and "1,299.50" are prices.
   if (
     isQuantityName(name) ||
