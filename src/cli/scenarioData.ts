@@ -1,13 +1,14 @@
 /** Loads the file of vectors or texts that a scenario names. */
 import { dirname, join, resolve } from "node:path";
 import { readDataFile } from "../data/dataFile.ts";
+import { choicesIn } from "../data/fileChoices.ts";
 import { readImportFile } from "../data/importFile.ts";
 import type { LoadedTable } from "../data/loadedDatasets.ts";
 import { describeFileMismatch, describeParsingChange } from "../data/scenarios/requiredDataFile.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/texts/savedVectors.ts";
 import { EMBEDDERS } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
-import { choicesIn, type EmbedderName, type RequiredDataset } from "../model/protocol/dataset.ts";
+import type { EmbedderName, RequiredDataset } from "../model/protocol/dataset.ts";
 import { embeddedTables } from "./embeddedTables.ts";
 import { loadEmbedder } from "./embedders.ts";
 import { embedTexts, printNotes } from "./embedTexts.ts";

@@ -1,6 +1,8 @@
 /** Reads the command line of `npm run search`. */
+
+import { choicesIn } from "../data/fileChoices.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
-import { choicesIn, type FileChoices, type RowSample } from "../model/protocol/dataset.ts";
+import type { FileChoices, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError, parseChoiceFlag, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";

@@ -1,7 +1,9 @@
 /** Turns a user's vector file into a data set identified by a digest. */
-import { choicesIn, type ImportedDataset } from "../model/protocol/dataset.ts";
+
+import type { ImportedDataset } from "../model/protocol/dataset.ts";
+import { digestOfBytes, digestOfTable } from "./digests.ts";
+import { choicesIn } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
-import { digestOfBytes, digestOfTable } from "./loadedDatasets.ts";
 import { readVectors } from "./readers/readVectors.ts";
 import { formatReadProblem, type VectorReadOptions } from "./readers/vectorTable.ts";
 import { isSavedVectorFile, readSavedVectors } from "./texts/savedVectors.ts";

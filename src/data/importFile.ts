@@ -1,8 +1,9 @@
 /** Reads a user's file as vectors, or as texts that still have to be embedded. */
-import { choicesIn } from "../model/protocol/dataset.ts";
+
 import { readDataFile } from "./dataFile.ts";
+import { digestOfBytes } from "./digests.ts";
+import { choicesIn } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type ImportResult } from "./fileReading.ts";
-import { digestOfBytes } from "./loadedDatasets.ts";
 import { readTexts, surveyTexts } from "./readers/readTexts.ts";
 import type { VectorReadOptions } from "./readers/vectorTable.ts";
 import { isSavedVectorFile } from "./texts/savedVectors.ts";

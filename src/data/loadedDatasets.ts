@@ -1,5 +1,5 @@
 /** A per-thread registry of vectors that the user imported. A run refers to them only by digest. */
-import { createHash, feedInteger, feedText, feedUint32, type HashText, hashText } from "../base/hash.ts";
+import type { HashText } from "../base/hash.ts";
 import type { DatasetContent, DatasetItem, DatasetName, ImportedDataset } from "../model/protocol/dataset.ts";
 import { findTextEmbedder, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { ItemPayload } from "../model/protocol/item.ts";
@@ -48,27 +48,6 @@ export function rowPayload(id: string, text: string): Extract<ItemPayload, { kin
 /** Number of rows that every replica has at the start: nine of ten. The workload inserts the rest later. */
 export function initialRowCount(rows: number): number {
   return Math.max(1, Math.floor((rows * 9) / 10));
-}
-
-export function digestOfTable({ ids, texts, vectors }: Omit<LoadedTable, "data">, dimension: number): HashText {
-  const hash = createHash();
-  feedUint32(hash, ids.length);
-  feedUint32(hash, dimension);
-  for (const id of ids) feedText(hash, id);
-  for (const text of texts) feedText(hash, text);
-  const bits = new Int32Array(vectors.buffer, vectors.byteOffset, vectors.length);
-  for (let at = 0; at < bits.length; at += 1) feedUint32(hash, bits[at] ?? 0);
-  return hashText(hash);
-}
-
-export function digestOfBytes(bytes: Uint8Array): HashText {
-  const hash = createHash();
-  const words = bytes.length >> 2;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  feedInteger(hash, bytes.length);
-  for (let word = 0; word < words; word += 1) feedUint32(hash, view.getInt32(word * 4, true));
-  for (let at = words * 4; at < bytes.length; at += 1) feedUint32(hash, view.getUint8(at));
-  return hashText(hash);
 }
 
 /** The dataset for a loaded table. Each vector gets its own array: messages would otherwise copy the whole block. */

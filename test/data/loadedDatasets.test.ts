@@ -1,12 +1,12 @@
 // Imported vectors are stored exactly, once per thread and by digest, and are freed when unused.
 import { afterEach, describe, expect, it } from "vitest";
 import { datasetByName } from "../../src/data/dataset.ts";
+import { digestOfTable } from "../../src/data/digests.ts";
 import { embedQuery } from "../../src/data/embedQuery.ts";
 import { formatFileSize } from "../../src/data/fileSize.ts";
 import { findRows } from "../../src/data/findRows.ts";
 import {
   copyOfTable,
-  digestOfTable,
   getLoadedDataset,
   initialRowCount,
   isDatasetInMemory,

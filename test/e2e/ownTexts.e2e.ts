@@ -39,7 +39,7 @@ for (const { choice, question, skipReason } of CASES)
     await chooseFromMainMenu(page, "Data", "Import vectors or texts…");
     await page.getByLabel(/^Choose a file/).setInputFiles(faq);
     await button(choice).click();
-    await expectAccessible(page);
+    await expectAccessible(page, "the preview of texts");
     await button("Start the run").click();
 
     await page.getByRole("textbox", { name: "Search items" }).fill(question);
@@ -64,7 +64,7 @@ for (const { choice, question, skipReason } of CASES)
     await expect(page.getByRole("tab", { name: /^r1/ })).toBeHidden();
     await expect(page.getByRole("region", { name: "Search panel" })).toContainText(/within 30 days.*stale/);
     await pause(page);
-    await expectAccessible(page);
+    await expectAccessible(page, "a stale answer");
     const { hash } = await readSettledState(page);
 
     await chooseFromMainMenu(page, /^Share/);

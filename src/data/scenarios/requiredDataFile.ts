@@ -1,11 +1,12 @@
 /** Finds the vector file that a scenario needs, and checks that the user opened the right one. */
+
 import {
-  choicesIn,
   type DatasetName,
   findTextEmbedder,
   type ImportedDataset,
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
+import { choicesIn } from "../fileChoices.ts";
 import { describeMissingData, isDatasetInMemory } from "../loadedDatasets.ts";
 import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";

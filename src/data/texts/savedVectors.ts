@@ -3,9 +3,10 @@
  * general ones trim texts and normalise vectors again, and either could change the digest.
  */
 import { type EmbedderName, findTextEmbedder } from "../../model/protocol/dataset.ts";
+import { digestOfBytes, digestOfTable } from "../digests.ts";
 import { tryNormalize } from "../embedding.ts";
 import { baseName, type DataFileResult } from "../fileReading.ts";
-import { digestOfBytes, digestOfTable, type LoadedTable } from "../loadedDatasets.ts";
+import type { LoadedTable } from "../loadedDatasets.ts";
 import { MAX_DIMENSION, rowsThatFit } from "../readers/vectorTable.ts";
 import { EMBEDDERS } from "./textEmbedder.ts";
 
@@ -16,6 +17,7 @@ const SIGNATURE_BYTES = 64;
 
 /** Enough to identify every float32. */
 const SIGNIFICANT_DIGITS = 9;
+const MIN_MANTISSA = 10 ** (SIGNIFICANT_DIGITS - 1);
 const ROWS_PER_PART = 500;
 /** Rounding to float32 changes a unit vector's length by less than this. */
 const MAX_NORM_ERROR = 1e-6;
@@ -26,8 +28,12 @@ export function nameSavedFile(file: string): string {
   return `${baseName(file).replace(/(?:\.vectors)?\.[^.]+(?:\.gz)?$/i, "")}.vectors.jsonl`;
 }
 
+/** Writes an integer and an exponent, because integers print much faster than fractions. */
 function formatFloat32(value: number): string {
-  return Object.is(value, -0) ? "-0.0" : String(Number(value.toPrecision(SIGNIFICANT_DIGITS)));
+  if (value === 0) return Object.is(value, -0) ? "-0.0" : "0";
+  let [scaled, exponent] = [value * MIN_MANTISSA, SIGNIFICANT_DIGITS - 1];
+  for (; Math.abs(scaled) < MIN_MANTISSA; exponent += 1) scaled *= 10;
+  return `${Math.round(scaled)}e-${exponent}`;
 }
 
 export function saveWithVectors({ data, ids, texts, vectors }: LoadedTable): { name: string; blob: Blob } {

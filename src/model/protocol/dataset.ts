@@ -30,23 +30,6 @@ export interface FileChoices {
   readonly leavesOutNonFinite?: boolean | undefined;
 }
 
-/** The import options without undefined fields, so that equal options serialise identically. */
-export function choicesIn(facts: FileChoices): FileChoices {
-  const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = facts;
-  const { textColumn, embedder, queryEmbedder } = facts;
-  return {
-    ...(idColumn === undefined ? {} : { idColumn }),
-    ...(vectorColumns === undefined ? {} : { vectorColumns }),
-    ...(textColumn === undefined ? {} : { textColumn }),
-    ...(embedder === undefined ? {} : { embedder }),
-    ...(queryEmbedder === undefined ? {} : { queryEmbedder }),
-    ...(separator === undefined ? {} : { separator }),
-    ...(encoding === undefined ? {} : { encoding }),
-    ...(sample === undefined ? {} : { sample }),
-    ...(leavesOutNonFinite === undefined ? {} : { leavesOutNonFinite }),
-  };
-}
-
 /** Description of a vector file that the user has loaded. Links, files and saved runs contain only this. */
 export interface ImportedDataset extends FileChoices {
   /** The file's name on the user's computer. */

@@ -2,13 +2,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { readDataFile } from "../../../src/data/dataFile.ts";
+import { digestOfTable } from "../../../src/data/digests.ts";
 import { tryNormalize } from "../../../src/data/embedding.ts";
-import { digestOfTable, type LoadedTable } from "../../../src/data/loadedDatasets.ts";
+import { choicesIn } from "../../../src/data/fileChoices.ts";
+import type { LoadedTable } from "../../../src/data/loadedDatasets.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { nameSavedFile, saveWithVectors } from "../../../src/data/texts/savedVectors.ts";
 import { lexicalEmbedder } from "../../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../../src/data/texts/textFile.ts";
-import { choicesIn } from "../../../src/model/protocol/dataset.ts";
 
 const source = { file: "faq.csv", bytes: 1, textColumn: "question", encoding: "utf-16le", sample: { every: 2 } };
 const anyText = fc.oneof(

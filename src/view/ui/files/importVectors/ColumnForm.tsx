@@ -1,8 +1,8 @@
 /** The import step that asks for a file's columns, and for a text file's separator and encoding. */
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import { choicesIn } from "../../../../data/fileChoices.ts";
 import type { DataFileOptions } from "../../../../data/fileReading.ts";
 import { BINARY_EXTENSION, fileExtension } from "../../../../data/readers/fileExtension.ts";
-import { choicesIn } from "../../../../model/protocol/dataset.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { InputField } from "../../shared/controls/InputField.tsx";

@@ -1,6 +1,8 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
+
+import { choicesIn } from "../../../../data/fileChoices.ts";
 import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
-import { choicesIn, findTextEmbedder } from "../../../../model/protocol/dataset.ts";
+import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -1,13 +1,14 @@
 /** The state machine of the import dialog. The file is parsed and embedded in workers. */
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
+import { choicesIn } from "../../../../data/fileChoices.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/fileReading.ts";
 import { getLoadedDataset, type LoadedTable } from "../../../../data/loadedDatasets.ts";
 import { describeFileMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
 import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";
 import type { EmbeddedFile, TextFile } from "../../../../data/texts/textFile.ts";
-import { choicesIn, type EmbedderName, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import type { EmbedderName, ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import type { VectorImportRequest } from "../../../store/uiState.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { fetchSource, type Source } from "./fileSource.ts";
@@ -187,7 +188,8 @@ export function useFileImport(
   };
 
   // A run that needs the vectors knows how its file was read.
-  const firstChoices: DataFileOptions = wanted === undefined ? {} : { ...choicesIn(wanted), content: wanted.embedder ? undefined : "vectors" };
+  const firstChoices: DataFileOptions =
+    wanted === undefined ? {} : { ...choicesIn(wanted), content: wanted.embedder ? undefined : "vectors" };
 
   const openFile = (file: File): void => read({ file, name: file.name }, firstChoices);
 

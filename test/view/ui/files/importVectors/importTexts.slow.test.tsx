@@ -46,7 +46,7 @@ async function renderPage(options: RenderOptions) {
 
 async function drop(text: string, embeddingService = createInlineEmbedding(), name = "faq.csv") {
   const app = await renderPage({ embeddingService });
-  await act(() => openFile(app, new File([text], name)));
+  await act(() => openFile(app.services, new File([text], name)));
   await screen.findByRole("button", { name: "Start the run" });
   return app;
 }
@@ -183,7 +183,7 @@ describe("a run of texts", () => {
   it.each(["query", "dataset"])("drops a slow embedding after the %s has changed", async (changed) => {
     const { service, load } = withSlowModel();
     const app = await openRun(standInModel, service);
-    act(() => void setTextQuery(app, "hat"));
+    act(() => void setTextQuery(app.services, "hat"));
     expect(screen.getByText(/^Waiting for all-MiniLM/)).toBeVisible();
     act(() => (changed === "query" ? setQuery(app, EMPTY_QUERY) : app.store.setState({ config: aConfig(3) })));
     await load();
@@ -193,7 +193,7 @@ describe("a run of texts", () => {
   it("restores a link's query without loading the model", async () => {
     const load = vi.fn(async () => standInModel);
     const app = await openRun(standInModel, createInlineEmbedding(load));
-    await act(() => restoreSearch(app, { text: "hat", page: "results" }));
+    await act(() => restoreSearch(app.services, { text: "hat", page: "results" }));
     expect(screen.getByText(/^Press Enter/)).toBeVisible();
     expect(load).not.toHaveBeenCalled();
     await app.user.type(app.field, "{Enter}");
