@@ -47,9 +47,10 @@ function suggestOptions({
   hasTexts,
 }: ReadProblem): string {
   if (wantsEncoding) return " Specify the encoding with --encoding NAME.";
-  if (hasTexts && !canLeaveOut && samples.length === 0 && !message.startsWith("--"))
-    return " To search the file's texts, use --query TEXT, and --text-column NAME to choose their column.";
-  if (columns !== undefined && !message.startsWith("--")) return " Choose the column with --vector-columns NAME.";
+  const useTexts = hasTexts ? " To embed the file's texts instead, use --query TEXT with --text-column NAME." : "";
+  if (hasTexts && message.startsWith("No vectors")) return useTexts;
+  if (columns !== undefined && !message.startsWith("--"))
+    return ` Choose the column with --vector-columns NAME.${useTexts}`;
   if (canLeaveOut) return " Use --leave-out-non-finite to skip such rows.";
   if (samples.length === 0) return "";
   const options = samples.map((sample) =>
@@ -64,8 +65,10 @@ export function acceptVectors({ path }: SearchFile, read: DataFileResult): Loade
   const { table, taken, notes = [], doubt } = read;
   printNotes(path, [taken, ...notes]);
   if (doubt !== undefined) {
-    const column = doubt.textColumn === undefined ? "NAME" : JSON.stringify(doubt.textColumn);
-    warn([`${path}: ${doubt.message} To search by text instead, add --text-column ${column}.`]);
+    const { message, textColumn } = doubt;
+    const advice =
+      textColumn === undefined ? "" : ` To search by text instead, add --text-column ${JSON.stringify(textColumn)}.`;
+    warn([`${path}: ${message}${advice}`]);
   }
   return table;
 }

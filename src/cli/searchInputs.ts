@@ -62,9 +62,8 @@ async function readQueryTexts(
 ): Promise<QueryTexts | undefined> {
   const options = { separator, encoding, queries: true };
   let read = await file.read({ ...options, textColumn });
-  // The option is meant for the items, so the queries need not have that column.
-  if (!read.ok && textColumn !== undefined && read.problem.columns?.includes(textColumn) !== true)
-    read = await file.read(options);
+  // The items' text column must not rule out a query file that has only vectors.
+  if (!read.ok && textColumn !== undefined) read = await file.read(options);
   if ("table" in read && !(prefersTexts && read.table.texts.every(hasWords))) return undefined;
   return toQueryTexts(file.path, acceptFile(file, read).texts);
 }

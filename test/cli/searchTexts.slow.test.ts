@@ -19,6 +19,7 @@ const FILES = {
   "bare.json": JSON.stringify([Array.from({ length: 384 }, (_, at) => Math.sin(at))]),
   "small.jsonl": '{"id":"a","text":"Green tea","embedding":[0.6,-0.8,0.1]}\n',
   "long.txt": `A short text about tea.\n${"Many more words follow. ".repeat(80)}\n`,
+  "two.jsonl": '{"id":"a","text":"Green tea","a":[0.1,0.2,-1],"b":[0.3,-0.1,1]}\n',
   "empty.txt": "",
 };
 
@@ -55,7 +56,7 @@ describe("search without the model", () => {
       ["refund", "password", "refund"],
     ],
     ["faq.csv --query-file faq.csv --text-column answer", ["password", "refund", "delivery"]],
-    ["faq.csv --query-file lexical.json --embedder lexical", ["refund"]],
+    ["faq.csv --query-file lexical.json --embedder lexical --text-column question", ["refund"]],
     ["saved.jsonl --query-file queries.txt", ["a", "b", "a"]],
     ["unnamed.jsonl --query password", ["b"]],
     ["small.jsonl --query tea --embedder lexical", ["a"]],
@@ -68,7 +69,8 @@ describe("search without the model", () => {
     ["faq.csv --query-file empty.txt --embedder minilm", /^empty.txt: The file is empty/],
     ["faq.csv --query-file empty.txt", /^empty.txt: The file is empty/],
     ["faq.csv --query-file lexical.json --embedder minilm", /has 256 numbers; the data has 384/],
-    ["faq.csv --query-file lexical.json", /--query TEXT/],
+    ["faq.csv --query-file lexical.json", /^(?!.*--vector-columns).*--query TEXT/],
+    ["two.jsonl --query-file lexical.json", /--vector-columns NAME/],
     ["faq.csv --query tea --text-column title", /title.*question/],
     ["faq.csv --query tea --query-file queries.txt", /not both/],
     ["faq.csv --query tea --embedder lexical --vector-columns 2", /only one of them/],
@@ -99,7 +101,7 @@ describe("search without the model", () => {
   });
 });
 
-describe.skipIf(MODEL_SKIP_REASON !== undefined)("search with the model", { timeout: 120_000 }, () => {
+describe.skipIf(MODEL_SKIP_REASON !== undefined)("search with the model", () => {
   it.each([
     ["faq.csv --query shipping", ["delivery"]],
     ["all-MiniLM-L6-v2.jsonl --query login", ["password"]],

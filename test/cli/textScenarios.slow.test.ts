@@ -96,7 +96,7 @@ describe("a scenario with texts", () => {
 
 describe.each(["lexical", "minilm"] as const)("a run exported with %s", (embedder) => {
   const skip = embedder === "minilm" && MODEL_SKIP_REASON !== undefined;
-  it("replays from the saved file without the model or the texts", { skip, timeout: 120_000 }, async () => {
+  it("replays from the saved file without the model or the texts", { skip }, async () => {
     const { scenario, saved, hash } = await exportRun(embedder);
     hideModel();
     const beside = await execute(SIM, scenario, { "faq.csv": "", "faq.vectors.jsonl": saved });
