@@ -128,14 +128,17 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
   if (config === undefined) return;
   const { data } = table;
   const run = state.sharded === undefined ? "a run" : "an unsharded run";
-  const notice = [`Started ${run} with ${data.file}.`, describeCutTexts(cutCount), "Your previous run is kept."];
+  const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;
+  const cut = describeCutTexts(cutCount);
   const isTyped = findTextEmbedder(data) !== undefined;
   // Other traffic would delete the texts that the user is looking for, and undo the user's rewrites.
   const workload = isTyped ? { ...config.workload, ...NO_TRAFFIC } : config.workload;
   const inputs = createPatchedRun({ ...config, workload }, { dataset: data, replicaCount });
   void notifyOnError(services, () =>
     withVectors(services, table, async () => {
-      await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice.filter(Boolean).join(" "));
+      await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
+      // This message stays until it is dismissed, because the user may have left during the embedding.
+      if (cut !== undefined) state.notify(cut);
       if (!isTyped) return;
       showSearch(services);
       services.store.setState({ searchFocus: state.searchFocus + 1 });
