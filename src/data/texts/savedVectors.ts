@@ -15,9 +15,8 @@ const EMBEDDER_FIELD = "replicascope_embedder";
 const SIGNATURE = new RegExp(`^\\{\\s*"${EMBEDDER_FIELD}"`);
 const SIGNATURE_BYTES = 64;
 
-/** Enough to identify every float32. */
-const SIGNIFICANT_DIGITS = 9;
-const MIN_MANTISSA = 10 ** (SIGNIFICANT_DIGITS - 1);
+/** Nine digits are enough to identify every float32. */
+const MIN_MANTISSA = 1e8;
 const ROWS_PER_PART = 500;
 /** Rounding to float32 changes a unit vector's length by less than this. */
 const MAX_NORM_ERROR = 1e-6;
@@ -31,7 +30,7 @@ export function nameSavedFile(file: string): string {
 /** Writes an integer and an exponent, because integers print much faster than fractions. */
 function formatFloat32(value: number): string {
   if (value === 0) return Object.is(value, -0) ? "-0.0" : "0";
-  let [scaled, exponent] = [value * MIN_MANTISSA, SIGNIFICANT_DIGITS - 1];
+  let [scaled, exponent] = [value, 0];
   for (; Math.abs(scaled) < MIN_MANTISSA; exponent += 1) scaled *= 10;
   return `${Math.round(scaled)}e-${exponent}`;
 }
