@@ -138,7 +138,7 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
     withVectors(services, table, async () => {
       await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
       // This message stays until it is dismissed, because the user may have left during the embedding.
-      if (cut !== undefined) state.notify(cut);
+      if (cut !== undefined) state.notifyToStay(cut);
       if (!isTyped) return;
       showSearch(services);
       services.store.setState({ searchFocus: state.searchFocus + 1 });
