@@ -23,7 +23,14 @@ export function openSearchFile(path: string): SearchFile {
   if (typeof bytes === "string") throw new InputError(`${path} ${bytes}`);
   return {
     path,
-    read: (options) => readImportFile(path, bytes, options),
+    async read(options) {
+      const read = await readImportFile(path, bytes, options);
+      const { queryEmbedder, ...others } = options;
+      if (read.ok || queryEmbedder === undefined) return read;
+      if (!("textFile" in (await readImportFile(path, bytes, { ...others, textColumn: undefined })))) return read;
+      const message = `The file has texts but no vectors. To embed them, use --embedder ${queryEmbedder} instead of --query-embedder.`;
+      return { ok: false, problem: { message } };
+    },
     readVectors: (choices) => readDataFile(path, bytes, choices),
     // Each query needs an answer, so the options that omit rows do not apply.
     async readQueryVectors({ idColumn, vectorColumns, separator, encoding }, dimension) {

@@ -21,6 +21,7 @@ const FILES = {
   "long.txt": `A short text about tea.\n${"Many more words follow. ".repeat(80)}\n`,
   "two.jsonl": '{"id":"a","text":"Green tea","a":[0.1,0.2,-1],"b":[0.3,-0.1,1]}\n',
   "empty.txt": "",
+  "gap.txt": "my refund\n\n???\nreset password\n",
 };
 
 function search(args: string): Promise<CliResult> {
@@ -70,6 +71,11 @@ describe("search without the model", () => {
     ["faq.csv --query-file empty.txt", /^empty.txt: The file is empty/],
     ["faq.csv --query-file lexical.json --embedder minilm", /has 256 numbers; the data has 384/],
     ["faq.csv --query-file lexical.json", /^(?!.*--vector-columns).*--query TEXT/],
+    ["faq.csv --query-file gap.txt", /^gap.txt: Line 3 has no letters/],
+    ["faq.csv --query-file gap.txt --text-column answer", /^gap.txt: Line 3 has no letters/],
+    ["faq.csv --query tea --query-embedder lexical", /^faq.csv: The file has texts.*--embedder lexical/],
+    ["faq.csv --query-file queries.txt --query-embedder lexical", /--embedder lexical/],
+    ["two.jsonl --query tea --query-embedder lexical --text-column text", /--vector-columns NAME/],
     ["two.jsonl --query-file lexical.json", /--vector-columns NAME/],
     ["faq.csv --query tea --text-column title", /title.*question/],
     ["faq.csv --query tea --query-file queries.txt", /not both/],

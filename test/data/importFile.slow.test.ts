@@ -44,7 +44,6 @@ describe.each(Object.entries(tableWriters))("%s", (_, write) => {
       ids: Object.keys(words),
       texts: question.map((text, at) => `${text}\n${answer[at]}`),
       source: { textColumn: "question+answer" },
-      hasNumbers: false,
     };
     expect(await readAsTexts(name, bytes)).toMatchObject(expected);
     expect(await readAsTexts(`${name}.gz`, gzipSync(bytes))).toMatchObject(expected);
@@ -63,7 +62,7 @@ describe.each(Object.entries(tableWriters))("%s", (_, write) => {
       rating: words.map(() => 4.5),
     });
     const message = "The numbers in columns price, rating do not look like an embedding.";
-    expect(await readAsTexts(name, bytes)).toMatchObject({ texts: question, hasNumbers: true, notes: [message] });
+    expect(await readAsTexts(name, bytes)).toMatchObject({ texts: question, notes: [message] });
     expect(await readDataFile(name, bytes, {})).toMatchObject({ doubt: { message, textColumn: "title" } });
   });
 
@@ -90,6 +89,14 @@ describe("layouts", () => {
     ["a.csv", FAQ.replace("question,answer", "Course Title,Course Description")],
     ["a.txt", FAQ.replaceAll(",", "\t")],
     ["a.txt", FAQ],
+    ["a.txt", FAQ.replaceAll(",", ", ")],
+    ["a.csv", FAQ.replace("question,answer", "Question (EN),Answer (EN)")],
+    ["a.csv", FAQ.replace("question", "customer_question")],
+    ["a.csv", pairs.join("\n")],
+    ["a.csv", `Course,Syllabus,Lecturer\n${pairs.join(",Meier\n")},Kurz`],
+    ["a.json", JSON.stringify({ cats: records.map((row) => ({ name: "Visits", faqs: [row] })) })],
+    ["a.json", JSON.stringify(pairs.map(([question, text]) => ({ question, answer: [text] })))],
+    ["a.json", JSON.stringify(pairs.map(([question, html]) => ({ question, answer: { html } })))],
     ["a.jsonl", records.map((row) => JSON.stringify(row)).join("\n")],
     ["a.json", JSON.stringify(FAQ_TEXTS)],
     ["a.json", JSON.stringify({ opening: [records[0]], travel: [records[1]] })],
@@ -107,6 +114,7 @@ describe("layouts", () => {
     'Our shop\n\nname\n"Wool socks"\nTin opener',
     "Wool socks,9.50,4.5\nTin opener,24.00,3.9",
     "text,category\nWool socks,clothes_and_shoes\nTin opener,kitchen_and_home",
+    "description,attack vector\nWool socks,Network\nTin opener,Physical",
     "name;price\nWool socks;9,50\nTin opener;24,00",
     "Artikel;Netto;Brutto\nWool socks;9,50;11,30\nTin opener;24,00;28,56",
     "name,price,rating\nWool socks,$9.50,4.5\nTin opener,€24,",
@@ -115,6 +123,34 @@ describe("layouts", () => {
     "title,time\nWool socks,9.00 - 10.30\nTin opener,11.00 - 12.30",
   ])("finds the names in %j", async (content) => {
     expect(await readAsTexts("a.csv", content)).toMatchObject({ ids: ["0", "1"], texts: ["Wool socks", "Tin opener"] });
+  });
+
+  it("joins lists of strings, and counts unreadable cells", async () => {
+    const rows = [["By card", "or cash"], { text: "Online" }, "Later", null].map((answer) => ({ q: "How?", answer }));
+    expect(await readAsTexts("a.json", JSON.stringify(rows))).toMatchObject({
+      texts: ["How?\nBy card\nor cash", "How?", "How?\nLater", "How?"],
+      notes: [expect.stringContaining("1 cell could not be read as text, first in row 2")],
+    });
+  });
+
+  it.each([
+    "Price,Ten euros a month\nShipping,Free over fifty euros",
+    "A,Intro to programming\nB,Data structures",
+    "Location,Main street\nParking,Behind the building",
+    "Algebra\nBiology\nTime\nMachine learning\nOperating systems",
+    "Algebra\nSummary\nMachine learning\nOperating systems",
+  ])("finds no header in %j", async (content) => {
+    expect((await readAsTexts("a.csv", content)).texts).toEqual(
+      content.split("\n").map((row) => row.replace(",", "\n")),
+    );
+  });
+
+  it.each([
+    ["Name,Corner shop\nParking,Behind the building", /read as the header/],
+    ['id\ttext\n1\t"Hello there\n2\tsecond row\n3\tsize 5"\n4\tlast one', /line 2.*stray quote/],
+    ['id,text\n1,"Hello there\nWell, goodbye"', /^$/],
+  ])("notes what is uncertain in %j", async (content, note) => {
+    expect((await readAsTexts("a.csv", content)).notes.join()).toMatch(note);
   });
 
   it("never splits the lines of plain text", async () => {
@@ -137,7 +173,7 @@ describe("layouts", () => {
     );
     await fc.assert(
       fc.asyncProperty(fc.array(line, { minLength: 1, maxLength: 6 }), async (lines) => {
-        expect(await readAsTexts("a.txt", lines.join("\n"))).toMatchObject({ texts: lines, textColumns: [] });
+        expect(await readAsTexts("a.txt", lines.join("\n"))).toMatchObject({ texts: lines, columns: [] });
       }),
       SEEDED,
     );
@@ -166,6 +202,7 @@ describe("layouts", () => {
     [FAQ.replace("At", '"At'), /never closed/],
     ['text\n"Wool socks\nTin opener', /never closed/],
     ["question,answer\n", /header/],
+    ["{\\rtf1\\ansi\nHello there}", /RTF.*plain text/],
   ])("names the fault in %j", async (content, message) => {
     expect((await readProblem("a.csv", content))?.message).toMatch(message);
   });
@@ -294,6 +331,27 @@ describe("vector files", () => {
       }),
       SEEDED,
     );
+  });
+
+  it.each([
+    "Socks,9.50,4.5\nHat,19.00,4.1\nBoots,59.00,3.9",
+    "Socks;9,50;4,5\nHat;19,00;4,1\nBoots;59,00;3,9",
+    "Wool socks,9.50,4.333\nRed hat,19.00,4.125",
+    "title,description,score1,score2\nAlien,A crew meets a creature,8.5,9\nHeat,A cop and a thief,8.3,7",
+  ])("doubts %j", async (content) => {
+    expect(await read("a.csv", content, { content: "vectors" })).toHaveProperty("doubt.message");
+    expect(await read("a.csv", content)).toHaveProperty("textFile");
+  });
+
+  it.each([
+    "ant,10,20\nbee,30,40",
+    "ant,1.5,2.25\nbee,3.0,0.5",
+    "ant,0.90,0.10\nbee,1.00,0.00",
+    "ant,19.50,-4.5\nbee,12.00,4.1",
+    "red ant,11.204,4.333\nwild bee,12.817,4.125",
+    "text,feature1,feature2\nred ant,8.5,9\nwild bee,8.3,7",
+  ])("takes %j for small vectors", async (content) => {
+    expect(await read("a.csv", content)).toHaveProperty("table");
   });
 
   it("says whether a refused file has texts", async () => {

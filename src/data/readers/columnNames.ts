@@ -107,7 +107,8 @@ export const HEADING_NAMES = [
 export const BODY_NAMES = [
   ...["answer", "text", "description", "body", "content", "abstract", "summary", "overview", "definition", "document"],
   ...["passage", "chunk", "sentence", "response", "reply", "solution", "review", "message", "desc", "detail", "plot"],
-  ...["about", "synopsis", "caption", "a", "antwort", "beschreibung", "réponse", "respuesta", "descripción", "value"],
+  ...["about", "synopsis", "syllabus", "caption", "a"],
+  ...["antwort", "beschreibung", "réponse", "respuesta", "descripción", "value"],
 ];
 
 /** Matches the words in names of prices, ratings and other quantities. */

@@ -1,5 +1,5 @@
 /** Tells embeddings, including damaged ones, from prices, ratings and the numbers in sentences. */
-import { formatColumnNames } from "./cellParsing.ts";
+import { formatColumnNames, isMissing } from "./cellParsing.ts";
 import { cellLabel, cellNumber, isNumeric, isPresentVector, parseCellVector } from "./cellValues.ts";
 import { isQuantityName, splitColumnName } from "./columnNames.ts";
 import type { SheetColumn, SheetSurvey } from "./sheet.ts";
@@ -7,6 +7,8 @@ import { findMainColumnGroup, WIDE_TABLE_MIN_COLUMNS } from "./vectorColumns.ts"
 
 const VECTOR_WORD = /^(?:embs?|embeddings?|vecs?|vectors?)$/;
 const AXIS_WORD = /^(?:[xyz]|red|green|blue|dim|pca?|umap|tsne)$/;
+/** Matches the words in numbered names such as `v1` and `feature1`, but not in `score1` or `week1`. */
+const COMPONENT_WORD = /^(?:.{1,3}$|feat|comp|dim|coord|col|val|axis|factor|embed)/;
 /** A wide table with this many columns of texts may be a catalogue. A matrix of terms has only a label or two. */
 const CATALOGUE_TEXT_COLUMNS = 3;
 /** How much of a cell is examined. */
@@ -40,10 +42,24 @@ function hasNameWord({ name }: SheetColumn, pattern: RegExp): boolean {
   return splitColumnName(name).some((word) => pattern.test(word));
 }
 
+/** True if most cells begin with a word, unlike codes and packed numbers. */
+function holdsWords({ cells }: SheetColumn): boolean {
+  return shareOfCells(cells, (text) => !isMissing(text) && /^\p{L}[\p{L}'_-]{1,19}(?:,? |\.?$)/u.test(text)) > 0.5;
+}
+
+/** True for amounts such as 3.99, 9.50 and 24.5. Toy vectors have whole or smaller numbers, real ones more decimals. */
+function holdsPrices({ cells }: SheetColumn): boolean {
+  return (
+    shareOfCells(cells, (text) => /^\d+(?:\.\d\d?)?$/.test(text)) === 1 &&
+    shareOfCells(cells, (text) => text.includes(".")) > 0 &&
+    shareOfCells(cells, (text) => /^[1-9](?:\d|\.\d[09])/.test(text)) > 0.5
+  );
+}
+
 /** True for a column whose name or cells suggest vectors, even if they cannot be parsed. */
 export function suggestsVectors(column: SheetColumn, { columns }: SheetSurvey): boolean {
   if (isNumeric(column.kind) || isQuantityName(column.name)) return false;
-  if (VECTOR_WORD.test(splitColumnName(column.name).at(-1) ?? "")) return true;
+  if (VECTOR_WORD.test(splitColumnName(column.name).at(-1) ?? "") && !holdsWords(column)) return true;
   const hasFractions = shareOfCells(column.cells, (text) => /\d\.\d+[^\d.]+\d+\.\d/.test(text)) >= 0.5;
   return (hasFractions || columns.length === 1) && holdsRowsOfNumbers(column);
 }
@@ -78,8 +94,11 @@ export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: read
     vector.filter(({ cells }) => cells.some((cell) => (cellNumber(cell) ?? 0) < 0)).length * 2 > vector.length;
   const areSmall = values.every((value) => Math.abs(value) <= 1) && values.some((value) => value % 1);
   const hasPhrases = texts.some(({ cells }) => shareOfCells(cells, (text) => countWords(text) > 1) >= 0.5);
-  if (sheet.header === undefined)
-    return areSmall || !hasPhrases || values.some((value) => value < 0 || Number(value.toFixed(2)) !== value);
+  const hasNegatives = values.some((value) => value < 0);
+  const mayBeComponents =
+    areSmall || hasNegatives || !hasPhrases || values.some((value) => Number(value.toFixed(2)) !== value);
+  const hasPrices = !areSmall && !hasNegatives && texts.some(holdsWords) && vector.some(holdsPrices);
+  if (sheet.header === undefined) return mayBeComponents && !hasPrices;
   // The features of a toy embedding may be called "size" or "age".
   if (areSmall && (areSigned || !hasPhrases)) return true;
   const areAxes =
@@ -88,7 +107,9 @@ export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: read
     ).length *
       2 >
     vector.length;
-  return !hasQuantities && (areAxes || areSigned || findMainColumnGroup(vector) !== undefined);
+  const hasOtherNames = vector.every((column) => hasNameWord(column, /./) && !hasNameWord(column, COMPONENT_WORD));
+  const areNumbered = findMainColumnGroup(vector) !== undefined && (!hasOtherNames || (mayBeComponents && !hasPrices));
+  return !hasQuantities && (areAxes || areSigned || areNumbered);
 }
 
 export function describeDoubtedColumns(vector: readonly SheetColumn[]): string {

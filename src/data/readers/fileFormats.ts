@@ -98,7 +98,8 @@ async function read<Result>(
   const foreign = detectUnsupportedFormat(bytes);
   // Lines such as "Q: When?" look like YAML.
   const isProse = foreign === "YAML" && content.kind === "texts" && ending === "txt";
-  if (foreign !== undefined && !isProse) rejectFile(`The file is ${foreign}, which cannot be read: ${EXPORT_ADVICE}.`);
+  const advice = foreign?.includes("RTF") ? "save it as plain text" : EXPORT_ADVICE;
+  if (foreign !== undefined && !isProse) rejectFile(`The file is ${foreign}, which cannot be read: ${advice}.`);
   const [, signed] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
   if (signed !== undefined) return signed(bytes, choices, content);
   if (!isBinary(bytes, choices))

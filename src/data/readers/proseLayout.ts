@@ -40,7 +40,8 @@ function isSentence(cell: string): boolean {
   return countWords(cell) > 4 || /\s\S{3,}[.?!]$|[。？]$/.test(cell.trim());
 }
 
-function isKnownName(cell: string): boolean {
+function isKnownName(name: string): boolean {
+  const cell = name.replace(/ \(\w+\)$/, "");
   if (!/^[#\s]*[\p{L}_][\p{L}_ .-]*(?<!\.)$/u.test(cell) || countWords(cell) > 2) return false;
   return (
     isIdName(cell) || isVectorName(cell) || isQuantityName(cell) || Number.isFinite(rankColumnName(cell, KNOWN_NAMES))
@@ -57,6 +58,16 @@ function countKnownNames(row: Row, below: readonly Row[]): number {
     (cell, at) =>
       isKnownName(cell) && below.filter((other) => other[at] === cell && `${other}` !== `${row}`).length === 0,
   );
+  // "A", "Price" and "Location" are also ordinary cells, so they need another name beside them or numbers below.
+  const isWeak = (name: string): boolean =>
+    name === "A" ||
+    (isQuantityName(name) &&
+      !Number.isFinite(rankColumnName(name, KNOWN_NAMES)) &&
+      shareOfCells(
+        below.map((other) => other[row.indexOf(name)]),
+        (text) => /\d/.test(text),
+      ) < 0.5);
+  if (names.every(isWeak)) return 0;
   const count = names.reduce((sum, name) => sum + 1 / countWords(name), 0);
   return count < 2 && row.some((cell) => isSentence(cell) || isNumberLike(cell)) ? 0 : count;
 }
@@ -92,9 +103,13 @@ export function detectProseLayout(rows: readonly Row[]): ProseLayout {
     const [above, below] = [rows.slice(0, at), rows.slice(at + 1)];
     if (usual > 1 && countFilled(row) < 2 && row[0] !== "" && below.some((other) => countFilled(other) > 1)) return 0;
     const count = countKnownNames(row, below);
-    const followsTitles = above.every((title) => countFilled(title) < countFilled(row)) || count >= 2;
+    const followsTitles =
+      above.filter((title) => countFilled(title) >= countFilled(row)).length <= (count >= 2 ? 2 : 0);
     const headsList =
-      usual === 1 && at < 3 && count >= 1 && shareOfCells(below.flat(), (text) => countWords(text) > 1) > 0.9;
+      usual === 1 &&
+      at < 3 &&
+      count >= 1 &&
+      [above, below].every((part) => shareOfCells(part.flat(), (text) => countWords(text) > 1) > 0.9);
     return followsTitles || headsList ? count : 0;
   });
   const knownNames = Math.max(0, ...counts);

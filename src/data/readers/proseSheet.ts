@@ -86,6 +86,9 @@ function isTable({ style, rows, titles, knownNames, width, evenness }: Trial, is
   const hasCells = rows.filter((row) => isSeparated(row, style)).length * 2 > rows.length;
   if (isTableFile) return hasHeader || hasCells || knownNames >= 2;
   const isEven = evenness >= MIN_EVENNESS;
+  // A header with spaces after its commas could be a sentence, unless most other lines are split alike.
+  const alike = rows.filter((row) => row.length === width && `${row}` !== `${rows[titles]}`);
+  if (knownNames >= 2 && alike.length * 2 >= rows.length) return true;
   return (hasHeader && (isEven || knownNames >= 2)) || (style.separator === "\t" && hasCells && isEven);
 }
 
@@ -120,9 +123,17 @@ function applyNamedColumns(trial: Trial, { textColumn = "", idColumn = "" }: Vec
 
 function describeLayout({ rows, titles, header, knownNames, width }: Trial): readonly string[] {
   const notes = rows.slice(0, titles).map((row) => `${quoteCell(row.join(" ").trim())} above the table was left out.`);
-  if (header && knownNames < 1) notes.push(`The first row (${formatColumnNames(header)}) was read as the header.`);
+  if (header && knownNames < Math.min(2, width))
+    notes.push(`The first row (${formatColumnNames(header)}) was read as the header.`);
   if (!header && width > 1) notes.push("No header was recognised, so the first row was read as an item.");
   return notes;
+}
+
+/** True if each line of a record could be a row of its own, as when two stray quotes enclose several rows. */
+function spansRows(record: string, { style, width }: Trial): boolean {
+  if (!record.includes("\n")) return false;
+  const lines = record.split(/[\r\n]+/).map((line) => line.split(style.separator));
+  return lines.every((cells) => cells.length >= width && isSeparated(cells, style));
 }
 
 function feedRows(
@@ -134,6 +145,7 @@ function feedRows(
   const { style, titles, header, width } = trial;
   const split = createCellSplitter(style);
   const shortRows: string[] = [];
+  const mergedLines: number[] = [];
   let above = titles + Number(header !== undefined);
   let end: number | undefined;
   for (const record of scanFilledRecords(bytes, style, from)) {
@@ -152,10 +164,16 @@ function feedRows(
       rejectFile(`${place} has ${formatCountedNoun(cells.length, "column")}, but the table has ${width}. ${advice}`);
     }
     if (cells.length < width) shortRows.push(place.toLowerCase());
+    if (spansRows(text, trial)) mergedLines.push(record.line);
     take(cells, record.end / bytes.length, record.line);
   }
   const short = `Missing cells were read as empty in ${formatCountedNoun(shortRows.length, "row")} with fewer than ${width} columns, first in ${shortRows[0]}.`;
-  return [...describeLayout(trial), ...(shortRows.length > 0 ? [short] : [])];
+  const merged = `Quotes join lines that look like separate rows in ${formatCountedNoun(mergedLines.length, "item")}, first in line ${mergedLines[0]}. Check for a stray quote.`;
+  return [
+    ...describeLayout(trial),
+    ...(shortRows.length > 0 ? [short] : []),
+    ...(mergedLines.length > 0 ? [merged] : []),
+  ];
 }
 
 /** `ending` is the file's extension. */

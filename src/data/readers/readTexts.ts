@@ -21,7 +21,6 @@ import {
   guessTextColumns,
   guessTextIdColumn,
   isPlainList,
-  listTextColumns,
   measureText,
 } from "./textColumns.ts";
 import { readTextRows } from "./textRows.ts";
@@ -150,7 +149,6 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     texts,
     textColumn,
     taken: describeChoice(choice, isNumbered ? undefined : id),
-    textColumns: listTextColumns(survey).flatMap((column) => formatTextColumns(survey, [column], choices) ?? []),
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,
@@ -158,7 +156,6 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
       numbers.length > 0 &&
         (choice.hasEmbedding ? "The file's own vectors are not used." : describeDoubtedColumns(numbers)),
     ].filter((note) => note !== false),
-    hasNumbers: numbers.length > 0,
   };
 }
 

@@ -1,9 +1,11 @@
 /** Chooses the columns whose texts are embedded, and the column with their ids. */
+import { isMissing } from "./cellParsing.ts";
 import { cellLabel, isNumeric } from "./cellValues.ts";
 import { columnNamed, guessIdColumn, holdsHashes, isDistinct, NO_TEXT } from "./columnDetection.ts";
 import { BODY_NAMES, HEADING_NAMES, isIdName, isQuantityName, splitColumnName } from "./columnNames.ts";
 import { countWords, holdsRowsOfNumbers, shareOfCells } from "./embeddingDetection.ts";
 import { profileColumn } from "./idDetection.ts";
+import { childEntries, isNested } from "./nestedValues.ts";
 import type { SheetColumn, SheetSurvey } from "./sheet.ts";
 import type { VectorReadOptions } from "./vectorTable.ts";
 
@@ -11,10 +13,19 @@ import type { VectorReadOptions } from "./vectorTable.ts";
 const NAME_WEIGHT = 3;
 /** Matches the words in names such as `author_name`, which describe something other than the item. */
 const OTHER_SUBJECT = /^(?:user|author|first|last|file|category|brand|customer|reviewer|host|label|instructor|screen)$/;
+/** Matches the names of texts that are the item, whoever wrote them: `customer_question`. */
+const UTTERANCE = /^(?:question|query|prompt|answer|reply|response|review|message)/;
+
+/** A list of strings gives one line for each. Undefined for an object and other cells that cannot be read as text. */
+export function readCellText(cell: unknown): string | undefined {
+  if (!Array.isArray(cell)) return cellLabel(cell)?.trim() ?? (isMissing(cell) ? "" : undefined);
+  const parts = Array.from(childEntries(cell), ([, part]) => part ?? "");
+  return parts.every((part) => typeof part === "string") ? parts.join("\n").trim() : undefined;
+}
 
 /** The text of a row: its filled cells, each on a new line, with the same line endings in every file. */
 export function joinTextCells(cells: readonly unknown[], columns: readonly SheetColumn[]): string {
-  const texts = columns.map(({ at }) => cellLabel(cells[at])?.trim());
+  const texts = columns.map(({ at }) => readCellText(cells[at]));
   return texts
     .filter(Boolean)
     .join("\n")
@@ -65,27 +76,30 @@ export function formatTextColumns(
 }
 
 /** The number of characters in a column's different texts, without dates, hashes and addresses. */
-export function measureText({ cells }: SheetColumn): number {
-  const texts = [...new Set(cells.map((cell) => cellLabel(cell)?.trim() ?? ""))];
+export function measureText({ cells, name }: SheetColumn): number {
+  // Lists with other names are tags, or the rows of another table.
+  const read = Number.isFinite(rankColumnName(name, BODY_NAMES)) ? readCellText : cellLabel;
+  const texts = [...new Set(cells.map((cell) => read(cell)?.trim() ?? ""))];
   const isText = (text: string): boolean => !NO_TEXT.test(text) && !/^(?:\w+:\/\/|[\w.]+@)\S+$/.test(text);
   return texts.filter(isText).reduce((sum, text) => sum + text.length, 0);
 }
 
 /** The position among `names` of the last word of a column's name, or Infinity. Whole names come first. */
 export function rankColumnName(name: string | undefined, names: readonly string[]): number {
-  // "question_text" is a question, and "title_en" a title.
+  // "question_text" is a question, and "title_en" and "Title (EN)" are titles.
   const words = splitColumnName(
-    name?.replace(/(?<=question|title|answer)[\s_]?text$|[\s_.]en$|(?<=^about)[\s_].*/i, ""),
+    name?.replace(/(?<=question|title|answer)[\s_]?text$|[\s_.]en$|\([^()]*\)$|(?<=^about)[\s_].*/i, ""),
   );
   const rank = names.findIndex((each) => [each, `${each}s`].includes(words.at(-1) ?? ""));
-  if (rank < 0 || words.some((word) => OTHER_SUBJECT.test(word))) return Number.POSITIVE_INFINITY;
+  const isAboutOther = words.some((word) => OTHER_SUBJECT.test(word)) && !UTTERANCE.test(words.at(-1) ?? "");
+  if (rank < 0 || isAboutOther) return Number.POSITIVE_INFINITY;
   return words.length === 1 ? rank : rank + names.length / 4;
 }
 
-export function listTextColumns({ columns }: SheetSurvey): readonly SheetColumn[] {
+function listTextColumns({ columns }: SheetSurvey): readonly SheetColumn[] {
   return columns.filter(
     (column) =>
-      (column.kind === "text" || columns.length === 1) &&
+      (column.kind === "text" || (column.kind === "other" && column.cells.some(isNested)) || columns.length === 1) &&
       measureText(column) > 0 &&
       !holdsHashes(column) &&
       !holdsRowsOfNumbers(column),
@@ -112,15 +126,43 @@ export function guessTextIdColumn(survey: SheetSurvey): SheetColumn | undefined 
   return areCodes && !isContent && isDistinct(first) ? first : undefined;
 }
 
-/** A heading and a body if both have usual names, or else the most descriptive column. Empty if there are no texts. */
+function findNamedColumn(
+  { sheet }: SheetSurvey,
+  columns: readonly SheetColumn[],
+  names: readonly string[],
+): SheetColumn | undefined {
+  // The name of a group of rows comes after their own headings. A question, with rank 0, still heads its answers.
+  const rank = ({ name, at }: SheetColumn): number =>
+    rankColumnName(name, names) * (sheet.fields?.[at]?.place === "around" ? names.length * 2 : 1);
+  return columns.filter((column) => Number.isFinite(rank(column))).toSorted((a, b) => rank(a) - rank(b))[0];
+}
+
+function holdsQuestions({ cells }: SheetColumn): boolean {
+  return shareOfCells(cells, (text) => /[?？]$/.test(text)) > 0.5;
+}
+
+/** Finds a body without a usual name: sentences, the phrases beside questions, or a field inside an `answer`. */
+function findBody(heading: SheetColumn, columns: readonly SheetColumn[]): SheetColumn | undefined {
+  const minWords = holdsQuestions(heading) || heading.name === undefined ? 2 : 5;
+  const isBody = ({ name = "", cells }: SheetColumn): boolean =>
+    /^answers?\./i.test(name) ||
+    (shareOfCells(cells, (text) => countWords(text) >= minWords) >= 0.5 &&
+      new Set(cells).size * 2 > cells.length &&
+      !splitColumnName(name).some((word) => OTHER_SUBJECT.test(word)));
+  return columns
+    .filter((column) => column !== heading && isBody(column))
+    .toSorted((a, b) => measureText(b) - measureText(a))[0];
+}
+
+/** A heading and a body if both are found, or else the most descriptive column. Empty if there are no texts. */
 export function guessTextColumns(survey: SheetSurvey): readonly SheetColumn[] {
   const id = guessTextIdColumn(survey);
   const free = listTextColumns(survey).filter((column) => column !== id);
-  const findNamed = (names: readonly string[]): SheetColumn | undefined =>
-    free
-      .filter(({ name }) => Number.isFinite(rankColumnName(name, names)))
-      .toSorted((a, b) => rankColumnName(a.name, names) - rankColumnName(b.name, names))[0];
-  const [heading, body] = [findNamed(HEADING_NAMES), findNamed(BODY_NAMES)];
+  const body = findNamedColumn(survey, free, BODY_NAMES);
+  const heading =
+    findNamedColumn(survey, free, HEADING_NAMES) ??
+    free.find((column) => column !== body && holdsQuestions(column)) ??
+    (survey.sheet.header ? undefined : free.find(isDistinct));
   if (heading && body) return [heading, body];
   // JSON may hold settings instead of items: a single object, or records with neither usual names nor phrases.
   const { form, sample, fields } = survey.sheet;
@@ -129,9 +171,11 @@ export function guessTextColumns(survey: SheetSurvey): readonly SheetColumn[] {
     form !== "record" && (hasPhrases || (heading !== undefined && sample.length > 1) || isPlainList(survey));
   const isQuestion = /^(?:question|query)$/i.test(heading?.name ?? "");
   if (fields && !body && !hasItems && !isQuestion) return [];
+  const unnamedBody = heading && findBody(heading, free);
+  if (heading && unnamedBody) return [heading, unnamedBody];
   const scored = free.map((column) => ({
     column,
-    score: measureText(column) * (column === (heading ?? body) ? NAME_WEIGHT : 1),
+    score: measureText(column) * (column.name && column === (heading ?? body) ? NAME_WEIGHT : 1),
   }));
   return scored
     .toSorted((a, b) => b.score - a.score)

@@ -5,10 +5,11 @@ import { cellLabel } from "./cellValues.ts";
 import { describeColumn } from "./columnDetection.ts";
 import type { RowSink, Sheet, SheetColumn } from "./sheet.ts";
 import { PROGRESS_INTERVAL_ROWS } from "./tableBuilder.ts";
-import { joinTextCells } from "./textColumns.ts";
+import { joinTextCells, readCellText } from "./textColumns.ts";
 import {
   describeSample,
   describeSkippedRows,
+  formatCountedNoun,
   formatRowLocation,
   isInSample,
   MAX_ROWS,
@@ -60,7 +61,8 @@ export async function readTextRows(
   id: SheetColumn | undefined,
   choices: VectorReadOptions,
 ): Promise<TextRows> {
-  const { sample, idColumn, onProgress } = choices;
+  const { sample, idColumn, onProgress, queries } = choices;
+  const unreadable: string[] = [];
   const rows: TextRow[] = [];
   let [skipped, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
   const skip = (place: string, count: number): void => {
@@ -76,6 +78,8 @@ export async function readTextRows(
       return true;
     },
     leaveOut(place) {
+      // Skipping a query would shift the answers to all later ones.
+      if (queries) rejectFile(`${place} has no letters or digits to search for. Correct or remove it.`);
       skip(place, 1);
       table.rows += 1;
     },
@@ -91,7 +95,8 @@ export async function readTextRows(
       if (table.passesOver()) return;
       if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(share);
       const [place, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
-      if (!hasWords(text)) return table.leaveOut(place);
+      for (const { at } of columns) if (readCellText(cells[at]) === undefined) unreadable.push(place.toLowerCase());
+      if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : place);
       characters += text.length;
       if (characters > MAX_TOTAL_CHARACTERS) rejectTooMuchText(place, rows.length);
       rows.push({ number: table.rows, place, text, id: (id && cellLabel(cells[id.at])?.trim()) ?? "" });
@@ -107,6 +112,8 @@ export async function readTextRows(
   const notes = [
     sample && describeSample(sample, rows.length, table.rows),
     skipped > 0 && describeSkippedRows("without text", skipped, firstSkipped),
+    unreadable.length > 0 &&
+      `${formatCountedNoun(unreadable.length, "cell")} could not be read as text, first in ${unreadable[0]}. Use a string or a list of strings.`,
     idProblem && `${idProblem}, so it is not used for ids. Rows are numbered from 0.`,
     sheet.width > 1 &&
       /^(?:grand )?(?:totals?|sum):?$/i.test(rows.at(-1)?.text ?? "") &&

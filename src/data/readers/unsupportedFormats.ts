@@ -31,6 +31,7 @@ const FORMATS: readonly (readonly [beginning: RegExp, name: string])[] = [
   [/^.{257}ustar[\0 ]/s, "a tar archive"],
   [/^(?:\x28\xb5\x2f\xfd|BZh\d1AY|\xfd7zXZ|7z\xbc\xaf)/, "compressed with Zstandard, bzip2, xz or 7-Zip"],
   [/^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a)/, "a picture"],
+  [/^\{\\rtf\d/, "a rich text (RTF) document"],
   [/^%PDF-/, "a PDF document"],
   [/^version https:\/\/git-lfs/, "only a Git LFS pointer (git lfs pull fetches the content)"],
   [/^(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table\s|\?xml|\w+>\s*<\w+(?:><| \w+="))/i, "a web page or XML"],

@@ -11,14 +11,23 @@ export interface TextFile {
   readonly texts: readonly string[];
   /** One line on where the ids and the texts come from. */
   readonly taken: string;
-  /** The columns that have texts, as values of `textColumn`. Empty for plain text. */
-  readonly textColumns: readonly string[];
   /** All column names. */
   readonly columns: readonly string[];
   /** Sentences about guesses and omitted rows. */
   readonly notes: readonly string[];
-  /** True if the file also has numbers that could be read as vectors. */
-  readonly hasNumbers: boolean;
+}
+
+/** The texts of a table, for another embedder. */
+export function toTextFile({ data, ids, texts }: LoadedTable): TextFile {
+  const { digest, rows, dimension, embedder, queryEmbedder, ...source } = data;
+  return {
+    source,
+    ids,
+    texts,
+    taken: "The texts are embedded again, as they are in the file.",
+    columns: [],
+    notes: [],
+  };
 }
 
 export interface EmbeddedFile {

@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
 import { choicesIn } from "../../../../data/fileChoices.ts";
 import type { DataFileOptions, ImportResult } from "../../../../data/fileReading.ts";
-import { getLoadedDataset, type LoadedTable } from "../../../../data/loadedDatasets.ts";
-import { describeFileMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
+import { copyOfTable, type LoadedTable } from "../../../../data/loadedDatasets.ts";
+import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
 import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";
-import type { EmbeddedFile, TextFile } from "../../../../data/texts/textFile.ts";
-import type { EmbedderName, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { type EmbeddedFile, type TextFile, toTextFile } from "../../../../data/texts/textFile.ts";
+import type { EmbedderName } from "../../../../model/protocol/dataset.ts";
 import type { VectorImportRequest } from "../../../store/uiState.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { fetchSource, type Source } from "./fileSource.ts";
@@ -55,20 +55,6 @@ export interface FileImport {
   readonly changeFile: () => void;
 }
 
-function toTextFile(data: ImportedDataset): TextFile {
-  const { items } = getLoadedDataset(data);
-  return {
-    source: { ...data, queryEmbedder: undefined },
-    ids: items.map(({ id }) => id),
-    texts: items.map(({ drafts }) => drafts[0]?.text ?? ""),
-    taken: "The texts are embedded again as you imported them, without later writes.",
-    textColumns: [],
-    columns: [],
-    notes: [],
-    hasNumbers: false,
-  };
-}
-
 /**
  * Reads the file in `request`, or one that the user picks. If a run needs the file, `onFound` gets its table without a
  * preview. Closing the dialog cancels the task.
@@ -81,7 +67,7 @@ export function useFileImport(
   const wanted = request?.wanted?.data;
   const [phase, setPhase] = useState<ImportPhase>(() =>
     request?.textsOf
-      ? { kind: "preview", read: { ok: true, textFile: toTextFile(request.textsOf) } }
+      ? { kind: "preview", read: { ok: true, textFile: toTextFile(copyOfTable(request.textsOf)) } }
       : { kind: "choose" },
   );
   const [task, setTask] = useState<ImportTask>();
@@ -165,8 +151,13 @@ export function useFileImport(
       else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, chosen) });
     } else if (wanted === undefined) setPhase({ kind: "preview", read: result });
     else if ("table" in result) checkFound(result);
-    else if (wanted.embedder !== undefined) embed(result.textFile, wanted.embedder, checkFound);
-    else setPhase({ kind: "choose", problem: `${file} has texts, but this run names no embedder.` });
+    else if (wanted.embedder === undefined)
+      setPhase({ kind: "choose", problem: `${file} has texts, but this run names no embedder.` });
+    else {
+      const problem = describeTextMismatch(wanted, result.textFile);
+      if (problem === undefined) embed(result.textFile, wanted.embedder, checkFound);
+      else setPhase({ kind: "choose", problem });
+    }
   };
 
   const read = ({ file, name }: Source, chosen: DataFileOptions): void => {
