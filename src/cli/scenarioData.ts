@@ -4,11 +4,15 @@ import { readDataFile } from "../data/dataFile.ts";
 import { choicesIn } from "../data/fileChoices.ts";
 import { readImportFile } from "../data/importFile.ts";
 import type { LoadedTable } from "../data/loadedDatasets.ts";
-import { describeFileMismatch, describeParsingChange } from "../data/scenarios/requiredDataFile.ts";
+import {
+  describeFileMismatch,
+  describeParsingChange,
+  describeTextMismatch,
+} from "../data/scenarios/requiredDataFile.ts";
 import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/texts/savedVectors.ts";
 import { EMBEDDERS } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
-import type { EmbedderName, RequiredDataset } from "../model/protocol/dataset.ts";
+import { type EmbedderName, findTextEmbedder, type RequiredDataset } from "../model/protocol/dataset.ts";
 import { embeddedTables } from "./embeddedTables.ts";
 import { loadEmbedder } from "./embedders.ts";
 import { embedTexts, printNotes } from "./embedTexts.ts";
@@ -30,7 +34,11 @@ function findSavedCopy(wanted: RequiredDataset, folders: readonly string[]): Sce
     const bytes = tryReadFile(join(folder, name));
     if (typeof bytes === "string" || !isSavedVectorFile(bytes)) continue;
     const read = readSavedVectors(name, bytes);
-    if (read.ok && read.table.data.digest === wanted.digest) {
+    if (
+      read.ok &&
+      read.table.data.digest === wanted.digest &&
+      read.table.data.queryEmbedder === findTextEmbedder(wanted)
+    ) {
       printNotes(name, [read.taken]);
       return { table: read.table, warnings: [] };
     }
@@ -67,11 +75,10 @@ function checkMatch(wanted: RequiredDataset, data: RequiredDataset): void {
 }
 
 async function embedOnce(wanted: RequiredDataset, file: TextFile, embedder: EmbedderName): Promise<LoadedTable> {
-  const { label, dimension } = EMBEDDERS[embedder];
-  const data = { ...file.source, embedder, rows: file.ids.length, dimension };
-  // Embedding takes minutes, and cannot give the wanted digest if the number of rows differs.
-  if ((wanted.rows ?? data.rows) !== data.rows) checkMatch(wanted, data);
-  const key = JSON.stringify(data);
+  const { label } = EMBEDDERS[embedder];
+  const mismatch = describeTextMismatch(wanted, file);
+  if (mismatch !== undefined) throw new InputError(mismatch);
+  const key = JSON.stringify({ ...file.source, embedder });
   const known = embeddedTables.get(key);
   if (known !== undefined) return known;
   const loaded = await loadEmbedder(embedder);

@@ -27,7 +27,6 @@ function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
   return { source: { file: name, bytes: 0 }, ids: texts, texts };
 }
 
-/** A file that was saved with vectors keeps them, unless the user asks for another embedder. */
 async function readItems(file: SearchFile, choices: FileChoices): Promise<LoadedTable | TextFile> {
   const read = await file.read(choices);
   if (!read.ok && choices.embedder !== undefined) {
@@ -37,9 +36,7 @@ async function readItems(file: SearchFile, choices: FileChoices): Promise<Loaded
         `${file.path}: ${read.problem.message} To name the model that made the file's vectors, use --query-embedder instead of --embedder.`,
       );
   }
-  const isOther =
-    choices.embedder !== undefined && "table" in read && read.table.data.queryEmbedder !== choices.embedder;
-  return acceptFile(file, isOther ? await file.read({ ...choices, content: "texts" }) : read);
+  return acceptFile(file, read);
 }
 
 async function prepareTextSearch(file: SearchFile, texts: QueryTexts, choices: FileChoices): Promise<SearchInputs> {

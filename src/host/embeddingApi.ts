@@ -1,6 +1,7 @@
 /** Embeds texts inside the file reader's worker, and loads the model when it is first needed. */
 import type { EmbeddingApi, OnEmbeddingProgress } from "../data/texts/embeddingService.ts";
 import { recognizeVectors } from "../data/texts/recognition.ts";
+import { saveWithVectors } from "../data/texts/savedVectors.ts";
 import { lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { embedTextFile } from "../data/texts/textFile.ts";
 
@@ -58,6 +59,7 @@ export function createEmbeddingApi(source: ModelSource): EmbeddingApi {
         ? embedTextFile(file, lexicalEmbedder, onDone)
         : withModel((embedder) => embedTextFile(file, embedder, onDone), onProgress);
     },
+    saveWithVectors: async (table) => saveWithVectors(table),
     embedWithModel: (text) => withModel((embedder) => embedder.embed(text)),
     recognize: (samples, onProgress) => withModel((embedder) => recognizeVectors(embedder, samples), onProgress),
   };

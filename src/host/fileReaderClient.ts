@@ -57,6 +57,7 @@ export function createEmbeddingService(connect: Connect): EmbeddingService {
   return {
     findModelProblem: () => call((api) => api.findModelProblem()),
     embedFile: (file, embedder, onProgress) => call((api) => api.embedFile(file, embedder, proxy(onProgress))),
+    saveWithVectors: (table) => call((api) => api.saveWithVectors(table)),
     embedWithModel: (text) => call((api) => api.embedWithModel(text)),
     recognize: (samples, onProgress) => call((api) => api.recognize(samples, proxy(onProgress))),
     cancel,

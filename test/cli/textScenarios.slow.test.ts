@@ -88,10 +88,17 @@ describe("a scenario with texts", () => {
     const edited = await execute(SIM, scenario, { "faq.csv": FAQ.replace("two", "ten") });
     expect(edited).toMatchObject({ code: 2, err: expect.stringContaining("its contents differ") });
     const other = await execute(SIM, writeScenario({ file: "a.jsonl", embedder: "minilm" }), { "a.jsonl": saved });
-    expect(other).toMatchObject({ code: 2, err: expect.stringContaining('not embedded with "minilm"') });
+    expect(other).toMatchObject({ code: 2, err: expect.stringContaining("is missing: download") });
     const skipped = await execute(SIM, scenario, { "faq.vectors.jsonl": saved.replace("two", "ten") });
     expect(JSON.parse(skipped.out).runHash).toBe(hash);
   });
+});
+
+it("embeds a saved file again with the scenario's embedder", { skip: MODEL_SKIP_REASON !== undefined }, async () => {
+  const { saved } = await exportRun("lexical");
+  const { scenario, hash } = await exportRun("minilm");
+  const { out, err } = await execute(SIM, scenario.replace("faq.csv", "a.jsonl"), { "a.jsonl": saved });
+  expect(out, err).toContain(hash);
 });
 
 describe.each(["lexical", "minilm"] as const)("a run exported with %s", (embedder) => {

@@ -53,7 +53,7 @@ for (const { choice, question, skipReason } of CASES)
     await page.getByLabel("Text", { exact: true }).fill("What is the refund policy?\nWe refund you within 14 days.");
     await button("Send write").click();
     await expect(page.getByRole("region", { name: "What happens" })).toContainText("sends v2");
-    await button("Search products").click();
+    await button("Search items").click();
     await play(page);
     await expect(replica(page, "r3", /.*stale/)).toBeVisible();
     await page.getByRole("tab", { name: /^r1/ }).click();

@@ -49,6 +49,7 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
     readFileInWorker: options.readFileInWorker ?? refuseService,
     embeddingService: options.embeddingService ?? {
       findModelProblem: refuseService,
+      saveWithVectors: refuseService,
       embedFile: refuseService,
       embedWithModel: refuseService,
       recognize: refuseService,

@@ -8,6 +8,7 @@ import {
 } from "../../model/protocol/dataset.ts";
 import { choicesIn } from "../fileChoices.ts";
 import { describeMissingData, isDatasetInMemory } from "../loadedDatasets.ts";
+import type { TextFile } from "../texts/textFile.ts";
 import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
 
@@ -68,6 +69,14 @@ export function describeFileMismatch(wanted: RequiredDataset, data: RequiredData
   const [before, now] = [sizeOf(wanted), sizeOf(data)];
   const differs = before === undefined || before === now ? "its contents differ" : `it is ${now} instead of ${before}`;
   return `${data.file} is not the file that this run was made with: ${differs}.`;
+}
+
+/** Embedding takes minutes, and cannot give the wanted digest if the number of rows differs. */
+export function describeTextMismatch(wanted: RequiredDataset, { source, ids }: TextFile): string | undefined {
+  const { embedder, dimension, rows = ids.length } = wanted;
+  return rows === ids.length
+    ? undefined
+    : describeFileMismatch(wanted, { ...source, embedder, dimension, rows: ids.length });
 }
 
 /** A note that the right file now gives other vectors than when the run was made; undefined if it does not. */

@@ -1,5 +1,6 @@
 /** What the page asks of the worker that embeds texts. A method that fails rejects with a sentence for the user. */
 import type { EmbedderName } from "../../model/protocol/dataset.ts";
+import type { LoadedTable } from "../loadedDatasets.ts";
 import type { Recognition, RecognitionSample } from "./recognition.ts";
 import type { TextEmbedding } from "./textEmbedder.ts";
 import type { EmbeddedFile, TextFile } from "./textFile.ts";
@@ -15,6 +16,7 @@ export interface EmbeddingApi {
   /** Says why this site cannot supply the model, without downloading it. */
   findModelProblem(): Promise<string | undefined>;
   embedFile(file: TextFile, embedder: EmbedderName, onProgress: OnEmbeddingProgress): Promise<EmbeddedFile>;
+  saveWithVectors(table: LoadedTable): Promise<{ readonly name: string; readonly blob: Blob }>;
   embedWithModel(text: string): Promise<TextEmbedding>;
   recognize(samples: readonly RecognitionSample[], onProgress: OnEmbeddingProgress): Promise<Recognition>;
 }

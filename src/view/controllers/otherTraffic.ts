@@ -1,16 +1,7 @@
-/** Turns the clients' background requests off and on. */
-import type { RateName } from "../../model/protocol/commands.ts";
 import { DEFAULT_WORKLOAD } from "../../model/protocol/config/config.ts";
+import { hasTraffic, NO_TRAFFIC } from "../store/traffic.ts";
 import { changeConfig } from "./dispatchCommand.ts";
 import type { AppServices } from "./services.ts";
-
-type Rates = Readonly<Record<RateName, number>>;
-
-export const NO_TRAFFIC: Rates = { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 };
-
-export function hasTraffic({ writesPerSecond, readsPerSecond, searchesPerSecond }: Rates): boolean {
-  return writesPerSecond + readsPerSecond + searchesPerSecond > 0;
-}
 
 /** The rates to resume come from the run's inputs, so they survive a reload. */
 export async function toggleTraffic(services: AppServices): Promise<void> {

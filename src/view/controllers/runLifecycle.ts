@@ -27,6 +27,7 @@ import {
 } from "../store/runInputs.ts";
 import type { Branch } from "../store/timeline/branch.ts";
 import type { UndoableChange } from "../store/timeline/undoHistory.ts";
+import { withTrafficFor } from "../store/traffic.ts";
 import type { LoadedScenario, RunProposal, SavedRun } from "../store/uiState.ts";
 import { notifyOnError } from "./notifyOnError.ts";
 import { preemptRunChange, queueRunChange } from "./runChangeQueue.ts";
@@ -145,7 +146,8 @@ export async function proposeNewRun(services: AppServices, patch: RunPatch, patc
   const config = configForNewRun(state);
   if (config === undefined) return;
   const story = patch.replicaCount === undefined ? undefined : await resizeScenario(services, patch.replicaCount);
-  const inputs = patched === undefined ? createPatchedRun(config, patch) : createRunInputs(patched);
+  const inputs =
+    patched === undefined ? createPatchedRun(withTrafficFor(config, patch.dataset), patch) : createRunInputs(patched);
   const change = story ?? { sentence: describeRunPatch(config, patch), inputs, at: INITIAL_PLAYHEAD_TIME };
   const { cluster, workload } = change.inputs.config;
   const memory = isImportedDataset(workload.dataset)

@@ -11,12 +11,12 @@ import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
 import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { NO_TRAFFIC } from "../../../controllers/otherTraffic.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
 import { showSearch } from "../../../controllers/search.ts";
 import { formatCount } from "../../../store/format.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
+import { withTrafficFor } from "../../../store/traffic.ts";
 import type { RequiredVectors, VectorImportRequest } from "../../../store/uiState.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
@@ -130,16 +130,13 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
   const run = state.sharded === undefined ? "a run" : "an unsharded run";
   const notice = `Started ${run} with ${data.file}. Your previous run is kept.`;
   const cut = describeCutTexts(cutCount);
-  const isTyped = findTextEmbedder(data) !== undefined;
-  // Other traffic would delete the texts that the user is looking for, and undo the user's rewrites.
-  const workload = isTyped ? { ...config.workload, ...NO_TRAFFIC } : config.workload;
-  const inputs = createPatchedRun({ ...config, workload }, { dataset: data, replicaCount });
+  const inputs = createPatchedRun(withTrafficFor(config, data), { dataset: data, replicaCount });
   void notifyOnError(services, () =>
     withVectors(services, table, async () => {
       await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
       // This message stays until it is dismissed, because the user may have left during the embedding.
       if (cut !== undefined) state.notifyToStay(cut);
-      if (!isTyped) return;
+      if (findTextEmbedder(data) === undefined) return;
       showSearch(services);
       services.store.setState({ searchFocus: state.searchFocus + 1 });
     }),

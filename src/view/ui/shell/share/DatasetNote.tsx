@@ -1,7 +1,6 @@
 /** Warns that recipients also need the imported file, and saves embedded texts for recipients without the model. */
 import type { ReactNode } from "react";
 import { copyOfTable } from "../../../../data/loadedDatasets.ts";
-import { saveWithVectors } from "../../../../data/texts/savedVectors.ts";
 import { type DatasetName, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -13,7 +12,7 @@ export function DatasetNote({ dataset }: { readonly dataset: DatasetName }): Rea
   if (!isImportedDataset(dataset)) return null;
   const { file, embedder } = dataset;
   const save = async (): Promise<void> => {
-    const { name, blob } = saveWithVectors(copyOfTable(dataset));
+    const { name, blob } = await services.embeddingService.saveWithVectors(copyOfTable(dataset));
     download(name, blob);
   };
   return (

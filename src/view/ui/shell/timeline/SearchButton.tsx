@@ -1,4 +1,6 @@
+import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { openSearch } from "../../../controllers/search.ts";
+import { selectDataset } from "../../../controllers/searchQueries.ts";
 import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -7,18 +9,13 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 export function SearchButton() {
   const services = useServices();
   const isOpen = useView(isSearchOpen);
+  const name = isImportedDataset(useView(selectDataset)) ? "Search items" : "Search products";
   const press = () => {
     if (isOpen) services.store.getState().closePanel();
     else void openSearch(services);
   };
   return (
-    <TooltipButton
-      name="Search products"
-      tip="Search products (/)"
-      aria-expanded={isOpen}
-      aria-controls="side"
-      onClick={press}
-    >
+    <TooltipButton name={name} tip={`${name} (/)`} aria-expanded={isOpen} aria-controls="side" onClick={press}>
       Search
     </TooltipButton>
   );

@@ -8,6 +8,7 @@ import { embedTextFile } from "../../../../../src/data/texts/textFile.ts";
 import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
+import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";
 import { restoreSearch } from "../../../../../src/view/ui/shell/share/savedSearch.ts";
 import { aConfig, aFrame, healthyTrio } from "../../../../support/frames.ts";
@@ -15,6 +16,7 @@ import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
 import type { RenderedPart, RenderOptions } from "../../../../support/renderPart.tsx";
 import { createInlineEmbedding, FAQ_CSV, NO_MODEL, standInModel } from "../../../../support/sampleTexts.ts";
+import { sampleJsonLines } from "../../../../support/sampleVectorFiles.ts";
 
 afterEach(() => unloadAllBut([]));
 
@@ -138,7 +140,7 @@ async function openRun(embedder: TextEmbedder, embeddingService: EmbeddingServic
   const file = { source: { file: "a.txt", bytes: 20 }, ids: ["0", "1"], texts: ["red boots", "blue tent"] };
   const { table } = await embedTextFile(file, embedder);
   registerLoadedTable(table);
-  const config = { ...aConfig(3), workload: { ...aConfig(3).workload, dataset: table.data } };
+  const config = { ...aConfig(3), workload: { ...aConfig(3).workload, ...NO_TRAFFIC, dataset: table.data } };
   const app = await renderPage({
     beside: <PollingPanel />,
     frame: aFrame({ config, clients: healthyTrio.clients }),
@@ -188,6 +190,25 @@ describe("a run of texts", () => {
     act(() => (changed === "query" ? setQuery(app, EMPTY_QUERY) : app.store.setState({ config: aConfig(3) })));
     await load();
     expect(app.store.getState()).toMatchObject({ query: { text: "" }, search: { pendingText: undefined } });
+  });
+
+  it("sends nothing if the text changes while the model loads", async () => {
+    const { service, load } = withSlowModel();
+    const app = await openRun(standInModel, service);
+    const { vector } = await standInModel.embed("old");
+    act(() => setQuery(app, { ...EMPTY_QUERY, text: "old", label: "old", vector }));
+    await app.user.type(app.field, "hat");
+    await click(app, "Send from c1");
+    await app.user.type(app.field, "cap");
+    await load();
+    await click(app, "Send from c1");
+    await waitFor(() => expect(app.session.commands).toMatchObject([{ kind: "search", text: "cap" }]));
+  });
+
+  it("gives the next dataset its traffic back", async () => {
+    const app = await openRun(lexicalEmbedder, withModel());
+    await act(() => openFile(app.services, new File([sampleJsonLines()], "items.jsonl")));
+    expect((await start(app))?.writesPerSecond).toBeGreaterThan(0);
   });
 
   it("restores a link's query without loading the model", async () => {

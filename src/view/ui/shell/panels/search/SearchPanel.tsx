@@ -125,8 +125,7 @@ function QueryPage(): ReactNode {
   const { store } = services;
   const field = useRef<SearchFieldHandle>(null);
   const send = async (): Promise<void> => {
-    await field.current?.flush();
-    await sendSearch(services);
+    if ((await field.current?.flush()) !== false) await sendSearch(services);
   };
   const wanted = useView((state) => state.searchFocus);
   // A fulfilled request must not take the focus again when the field reappears.

@@ -4,7 +4,7 @@ import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts
 import { leaderlessConfigOf } from "../../../../../model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../../../../model/protocol/leaderless/leaderless.ts";
 import { changeConfig } from "../../../../controllers/dispatchCommand.ts";
-import { hasTraffic } from "../../../../controllers/otherTraffic.ts";
+import { hasTraffic } from "../../../../store/traffic.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

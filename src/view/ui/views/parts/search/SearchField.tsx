@@ -46,8 +46,11 @@ function fitFontSize(label: string): string {
 }
 
 export interface SearchFieldHandle {
-  /** Makes the typed text the query, without waiting for a pause in the typing. */
-  readonly flush: () => Promise<void>;
+  /**
+   * Makes the typed text the query, without waiting for a pause in the typing. Resolves to false if the user changed the
+   * text or the run, or closed the field, while the text was being embedded.
+   */
+  readonly flush: () => Promise<boolean>;
 }
 
 interface SearchFieldProps {
@@ -71,8 +74,12 @@ function TextQueryField({ ref, id, wanted = 0, showsLabel, describedBy, names }:
   const [typed, type] = useDebouncedQuery();
   const text = typed ?? (showsLabel === true && words === "" ? label : words);
   const isLabel = typed === undefined && text !== words;
-  const flush = async (): Promise<void> => {
-    if (typed !== undefined) await setTextQuery(services, typed);
+  const flush = async (): Promise<boolean> => {
+    if (typed === undefined) return true;
+    const { runId } = services.store.getState();
+    await setTextQuery(services, typed);
+    const state = services.store.getState();
+    return state.query.text === typed && state.runId === runId && input.current !== null;
   };
   useImperativeHandle(ref, () => ({ flush }));
   const { form, field, placeholder } =
