@@ -9,7 +9,7 @@ import { InputError } from "./exit.ts";
 import { formatInvocation } from "./help.ts";
 import { findDamage, findModelFolder } from "./model/modelFolder.ts";
 
-const COMMAND = formatInvocation("model").replace(/ --$/, "");
+export const MODEL_COMMAND = formatInvocation("model").replace(/ --$/, "");
 
 /** True also for a damaged or partial model, so that loading reports it and no other embedder silently takes over. */
 export function isModelPresent(): boolean {
@@ -18,10 +18,12 @@ export function isModelPresent(): boolean {
 
 function readModelFile(file: ModelFile): Uint8Array {
   const path = join(findModelFolder(), file.path);
-  if (!existsSync(path)) throw new InputError(`The model's file ${path} is missing: download it with "${COMMAND}".`);
+  if (!existsSync(path))
+    throw new InputError(`The model's file ${path} is missing: download it with "${MODEL_COMMAND}".`);
   const bytes = readFileSync(path);
   const damage = findDamage(file, bytes);
-  if (damage !== undefined) throw new InputError(`The model's file ${path} ${damage}: delete it and run "${COMMAND}".`);
+  if (damage !== undefined)
+    throw new InputError(`The model's file ${path} ${damage}: delete it and run "${MODEL_COMMAND}".`);
   return bytes;
 }
 

@@ -7,6 +7,7 @@ export function tryReadFile(path: string): Uint8Array | string {
   try {
     return readFileSync(path);
   } catch (error) {
-    return `cannot be read: ${errorMessage(error)}`;
+    const isMissing = error instanceof Error && "code" in error && error.code === "ENOENT";
+    return `cannot be read: ${isMissing ? "there is no such file" : errorMessage(error)}`;
   }
 }

@@ -2,8 +2,8 @@
 import { EMBEDDERS } from "../data/texts/textEmbedder.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import type { EmbedderName } from "../model/protocol/dataset.ts";
+import { MODEL_COMMAND } from "./embedders.ts";
 import { runCommand } from "./exit.ts";
-import { formatInvocation } from "./help.ts";
 import { findNearestRows, type NearestRows } from "./nearestRows.ts";
 import { prepareSearch, type SearchInputs } from "./searchInputs.ts";
 import { readSearchOptions, SEARCH_HELP } from "./searchOptions.ts";
@@ -40,10 +40,7 @@ async function main(args: readonly string[]): Promise<number> {
   installFastestKernel();
   const answers = findNearestRows(items, queries, options.k);
   if (options.json && embedder !== undefined) console.error(EMBEDDER_LINES[embedder]);
-  if (lacksModel) {
-    const command = formatInvocation("model").replace(/ --$/, "");
-    console.error(`To search English texts by meaning, download the model with "${command}".`);
-  }
+  if (lacksModel) console.error(`To search English texts by meaning, download the model with "${MODEL_COMMAND}".`);
   process.stdout.write(`${formatResults(answers, inputs, options.json)}\n`);
   return 0;
 }

@@ -4,6 +4,7 @@ import type { DataFileOptions, DataFileResult, ImportResult } from "../data/file
 import { readImportFile } from "../data/importFile.ts";
 import type { LoadedTable } from "../data/loadedDatasets.ts";
 import type { ReadProblem, VectorReadOptions } from "../data/readers/vectorTable.ts";
+import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
 import type { FileChoices } from "../model/protocol/dataset.ts";
 import { printNotes } from "./embedTexts.ts";
@@ -45,15 +46,7 @@ export function openSearchFile(path: string): SearchFile {
 }
 
 /** A sentence with the options that would make the file readable; empty if there are none. */
-function suggestOptions({
-  message,
-  columns,
-  samples = [],
-  canLeaveOut = false,
-  wantsEncoding = false,
-  hasTexts,
-}: ReadProblem): string {
-  if (wantsEncoding) return " Specify the encoding with --encoding NAME.";
+function suggestOptions({ message, columns, samples = [], canLeaveOut = false, hasTexts }: ReadProblem): string {
   const useTexts = hasTexts ? " To embed the file's texts instead, use --query TEXT with --text-column NAME." : "";
   if (hasTexts && message.startsWith("No vectors")) return useTexts;
   if (columns !== undefined && !message.startsWith("--"))
@@ -66,9 +59,20 @@ function suggestOptions({
   return ` Use ${options.join(" or ")} to read part of the file.`;
 }
 
+function describeProblem(problem: ReadProblem): string {
+  const { message, wantsEncoding, unknownTextColumn, columns = [] } = problem;
+  if (wantsEncoding) {
+    const withFlag = message.replace(/choose (?:its|the) encoding|Use a name/, "$& with --encoding");
+    return withFlag === message ? `${message} Choose another encoding with --encoding.` : withFlag;
+  }
+  if (unknownTextColumn === undefined) return `${message}${suggestOptions(problem)}`;
+  if (unknownTextColumn.includes(",")) return `${message} Join several columns with "+", not with a comma.`;
+  return `${message}${suggestWord(unknownTextColumn, columns).replace(/^\./, "")}`;
+}
+
 /** Prints how the file was read, or throws its problem. */
 export function acceptVectors({ path }: SearchFile, read: DataFileResult): LoadedTable {
-  if (!read.ok) throw new InputError(`${path}: ${read.problem.message}${suggestOptions(read.problem)}`);
+  if (!read.ok) throw new InputError(`${path}: ${describeProblem(read.problem)}`);
   const { table, taken, notes = [], doubt } = read;
   printNotes(path, [taken, ...notes]);
   if (doubt !== undefined) {

@@ -2,9 +2,9 @@
 
 import { choicesIn } from "../data/fileChoices.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
-import type { FileChoices, RowSample } from "../model/protocol/dataset.ts";
+import type { EmbedderName, FileChoices, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
-import { invalidFlagError, parseChoiceFlag, parseDigitsFlag } from "./flags.ts";
+import { invalidFlagError, parseDigitsFlag } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, HELP_ADVICE, readArguments } from "./help.ts";
 
 export interface SearchOptions {
@@ -84,6 +84,11 @@ function parseSample(given: string | undefined): RowSample | undefined {
   return which === "first" ? { first: Number(digits) } : { every: Number(digits) };
 }
 
+function parseEmbedder(flag: string, given: string | undefined): EmbedderName | undefined {
+  if (given === undefined || given === "minilm" || given === "lexical") return given;
+  throw invalidFlagError(flag, "must be minilm (searches by meaning) or lexical (matches words)", given);
+}
+
 function parseQueries(text: string | undefined, file: string | undefined): SearchOptions["queries"] {
   if (text !== undefined && file !== undefined) throw new InputError("Give either --query or --query-file, not both.");
   if (text !== undefined) return { texts: text.split("\n") };
@@ -93,7 +98,7 @@ function parseQueries(text: string | undefined, file: string | undefined): Searc
 
 /** The options in the command line of `search`. Throws an {@link InputError}. */
 export function readSearchOptions(args: readonly string[]): SearchOptions {
-  const { values } = readArguments(args, SEARCH_OPTIONS);
+  const { values, positionals } = readArguments(args, SEARCH_OPTIONS, { allowPositionals: true });
   const { file, json = false } = values;
   if (file === undefined)
     throw new InputError(`--file is missing: give the file of texts or vectors to search${HELP_ADVICE}`);
@@ -104,13 +109,17 @@ export function readSearchOptions(args: readonly string[]): SearchOptions {
         `--embedder embeds the file's texts, but --${flag} uses its vectors: give only one of them.`,
       );
   }
+  if (positionals.length > 0)
+    throw new InputError(
+      `Unexpected argument ${JSON.stringify(positionals[0])}. Put quotes around a value with spaces, as in --query "two words".`,
+    );
   const k = parseDigitsFlag(values, "k", 1, MAX_ROWS) ?? DEFAULT_K;
   const choices = choicesIn({
     idColumn: values["id-column"],
     vectorColumns: values["vector-columns"],
     textColumn: values["text-column"],
-    embedder: parseChoiceFlag(values, "embedder", ["minilm", "lexical"]),
-    queryEmbedder: parseChoiceFlag(values, "query-embedder", ["minilm", "lexical"]),
+    embedder: parseEmbedder("embedder", values.embedder),
+    queryEmbedder: parseEmbedder("query-embedder", values["query-embedder"]),
     separator: parseSeparator(values.separator),
     encoding: values.encoding,
     sample: parseSample(values.sample),

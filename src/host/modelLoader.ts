@@ -9,8 +9,8 @@ import { describeDamage, MODEL_FILES, MODEL_URL_FOLDER, type ModelFile, NO_MODEL
 /** Slightly more than the size of the runtime's WebAssembly file. */
 export const MAX_WASM_BYTES = 15_000_000;
 
-const COMMAND = '"npm run model" (installed: "replicascope model")';
-const NOT_DOWNLOADED = `The model is not downloaded yet: run ${COMMAND} on the computer that serves this page.`;
+const COMMAND = '"npm run model", or "replicascope model" if you installed Replicascope as a package';
+const NOT_DOWNLOADED = `The model is not downloaded yet: on the computer that serves this page, run ${COMMAND}.`;
 const NOT_PUBLISHED =
   'This site does not offer the model: its owner can add it with "npm run model -- --dir dist/model".';
 const NO_CONNECTION = "The model could not be downloaded: check the connection to this page's server and try again.";
@@ -39,7 +39,7 @@ function wantModelFile(pageUrl: string, file: ModelFile): WantedFile {
     checkBytes: (bytes) =>
       digestOfBytes(bytes) === file.digest
         ? undefined
-        : `The model's file ${file.path} ${describeDamage(file, bytes.length)}: delete it on the server and run ${COMMAND} again.`,
+        : `The model's file ${file.path} ${describeDamage(file, bytes.length)}: delete it on the server and run ${COMMAND}.`,
   };
 }
 

@@ -12,7 +12,7 @@ delivery,How long does delivery take?,Parcels arrive in two days.
 export const PRICES = "name,price,rating\nMango pickle,3.5,4.1\nWooden broom,7,4.4\nGreen tea,12.9,3.8\n";
 
 /** Creates a folder for the current test, with the fixtures, faq.csv, prices.csv and `files`. */
-export function createTextFolder(files: Readonly<Record<string, string>> = {}): string {
+export function createTextFolder(files: Readonly<Record<string, string | Uint8Array>> = {}): string {
   const folder = mkdtempSync(join(tmpdir(), "texts-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(join(import.meta.dirname, "fixtures"), folder, { recursive: true });

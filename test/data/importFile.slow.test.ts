@@ -62,7 +62,9 @@ describe.each(Object.entries(tableWriters))("%s", (_, write) => {
       rating: words.map(() => 4.5),
     });
     const message = "The numbers in columns price, rating do not look like an embedding.";
-    expect(await readAsTexts(name, bytes)).toMatchObject({ texts: question, notes: [message] });
+    const note =
+      "Not embedded, so not searchable: price, rating. Numbers such as prices are not taken for an embedding.";
+    expect(await readAsTexts(name, bytes)).toMatchObject({ texts: question, notes: [note] });
     expect(await readDataFile(name, bytes, {})).toMatchObject({ doubt: { message, textColumn: "title" } });
   });
 
@@ -125,11 +127,31 @@ describe("layouts", () => {
     expect(await readAsTexts("a.csv", content)).toMatchObject({ ids: ["0", "1"], texts: ["Wool socks", "Tin opener"] });
   });
 
+  it("finds the header of a timetable, and says what is not searched", async () => {
+    const content = "Spring,,\nModule,Lecturer,Room\nAlgebra,Dr Ann Meier,B12\n,,\nBiology,Prof Kurz,Main hall";
+    expect(await readAsTexts("a.csv", content)).toMatchObject({
+      texts: ["Algebra", "Biology"],
+      notes: [
+        "1 row without text is left out: line 4.",
+        '"Spring" above the table is left out.',
+        "Not embedded, so not searchable: Lecturer, Room.",
+      ],
+    });
+  });
+
+  it("tells instructions from SQL in a text file", async () => {
+    expect((await readAsTexts("a.txt", "Create table of contents;\nInsert into the slot;")).texts).toHaveLength(2);
+    expect((await readProblem("a.txt", "CREATE TABLE faq (\n  body text\n);"))?.message).toContain("is SQL");
+  });
+
   it("joins lists of strings, and counts unreadable cells", async () => {
     const rows = [["By card", "or cash"], { text: "Online" }, "Later", null].map((answer) => ({ q: "How?", answer }));
     expect(await readAsTexts("a.json", JSON.stringify(rows))).toMatchObject({
       texts: ["How?\nBy card\nor cash", "How?", "How?\nLater", "How?"],
-      notes: [expect.stringContaining("1 cell could not be read as text, first in row 2")],
+      notes: [
+        expect.stringContaining("1 cell could not be read as text, first in row 2"),
+        "Not embedded, so not searchable: answer.text.",
+      ],
     });
   });
 
@@ -168,6 +190,8 @@ describe("layouts", () => {
       "What is a vector",
       "one; two",
       "Create table of contents",
+      "Create table of contents;",
+      "Insert into the slot;",
       "Name, title, description",
       "It costs 9.50, or 8.25 each",
     );

@@ -18,7 +18,11 @@ it("looks for the model beside the page, without downloading it", async () => {
 });
 
 it.each<[string, RequestListener, string]>([
-  ["is ours and has no model", (_, out) => out.writeHead(204).end(), 'not downloaded yet: run "npm run model"'],
+  [
+    "is ours and has no model",
+    (_, out) => out.writeHead(204).end(),
+    'run "npm run model", or "replicascope model" if you installed',
+  ],
   ["has no such file", (_, out) => out.writeHead(404).end(), "does not offer the model"],
   ["sends the page instead", (_, out) => out.setHeader("Content-Type", "text/html").end("<p>"), "does not offer"],
   ["fails", (_, out) => out.writeHead(502, { "Content-Type": "text/html" }).end(), "status 502"],

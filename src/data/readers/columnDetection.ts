@@ -85,6 +85,7 @@ export function rejectUnknownColumn(option: string, given: string, surveys: read
   const columns = [...new Set(surveys.flatMap(namesIn))].filter((name) => name !== undefined);
   rejectFile(`--${option} ${quoteCell(given)} matches no column. The columns are ${formatColumnNames(columns)}.`, {
     columns,
+    ...(option === "text-column" && { unknownTextColumn: given }),
   });
 }
 

@@ -101,6 +101,7 @@ export function splitColumnName(name = ""): readonly string[] {
 export const HEADING_NAMES = [
   ...["question", "title", "headline", "heading", "subject", "name", "query", "prompt", "instruction", "term", "word"],
   ...["product", "course", "item", "problem", "q", "frage", "titel", "titre", "nom", "pregunta", "nombre", "key"],
+  "module",
 ];
 
 /** Names of columns with an item's main text, most likely first. */

@@ -30,6 +30,7 @@ const KNOWN_NAMES = [
   "note",
   "feedback",
   "queries",
+  "lecturer",
 ];
 
 export function countFilled(row: Row): number {

@@ -122,7 +122,7 @@ function applyNamedColumns(trial: Trial, { textColumn = "", idColumn = "" }: Vec
 }
 
 function describeLayout({ rows, titles, header, knownNames, width }: Trial): readonly string[] {
-  const notes = rows.slice(0, titles).map((row) => `${quoteCell(row.join(" ").trim())} above the table was left out.`);
+  const notes = rows.slice(0, titles).map((row) => `${quoteCell(row.join(" ").trim())} above the table is left out.`);
   if (header && knownNames < Math.min(2, width))
     notes.push(`The first row (${formatColumnNames(header)}) was read as the header.`);
   if (!header && width > 1) notes.push("No header was recognised, so the first row was read as an item.");

@@ -1,13 +1,8 @@
 /** Entry point for reading the texts of a file, which are embedded later. */
 import type { TextFile } from "../texts/textFile.ts";
-import { formatColumnNames, quoteCell } from "./cellParsing.ts";
+import { formatColumnNames, isMissing, quoteCell } from "./cellParsing.ts";
 import { findRequestedIdColumn, rejectUnknownColumn, surveySheet } from "./columnDetection.ts";
-import {
-  describeDoubtedColumns,
-  holdsRowsOfNumbers,
-  looksLikeEmbedding,
-  suggestsVectors,
-} from "./embeddingDetection.ts";
+import { holdsRowsOfNumbers, looksLikeEmbedding, suggestsVectors } from "./embeddingDetection.ts";
 import { BINARY_EXTENSION } from "./fileExtension.ts";
 import { type ContentReader, readBeginning, readFileContent } from "./fileFormats.ts";
 import { readJsonSheets } from "./jsonTables.ts";
@@ -45,7 +40,7 @@ interface TextChoice extends TextSurvey {
 
 /** Matches beginnings that no sentence has, for files whose extension does not announce JSON or SQL. */
 const SURELY_JSON = /^[[\s]*\{\s*(["'])[^\n]*?\1\s*:|^\[[[\s]*"(?:[^"\\\n]|\\.)*"\s*(?:,|\]\s*$)|^\[\s*\n/;
-const SURELY_SQL = /;\s*$|\bVALUES\s*\(/im;
+const SURELY_SQL = /(?:[=)*`].*|\bstdin);\s*$|\bVALUES\s*\(/im;
 
 function rejectVectorFormat(): never {
   rejectFile("No texts can be read from this file: it holds only vectors, or it is damaged.");
@@ -103,7 +98,8 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
   if (given !== undefined && requested === undefined && !queries) {
     if (surveys.every(isPlainList))
       rejectFile(`The file is a list of texts without a header, so it has no column ${quoteCell(given)}.`);
-    rejectUnknownColumn("text-column", given, surveys);
+    const unknown = given.split("+").find((part) => !surveys.some((survey) => findTextColumns(survey, part, choices)));
+    rejectUnknownColumn("text-column", unknown || given, surveys);
   }
   const { survey, columns } =
     requested ?? guesses[0] ?? rejectFile("No texts were found: the first rows have only ids, numbers or empty cells.");
@@ -136,14 +132,30 @@ function describeChoice({ survey, columns, otherTables }: TextChoice, id: SheetC
   return `Ids: ${id ? describe(id) : "row numbers"}. Embedded texts: ${texts}${table ? ` of ${quoteCell(table)}` : ""}.`;
 }
 
+/** Tells the user what a search cannot find. */
+function describeUnusedColumns(
+  { survey, columns, hasEmbedding }: TextChoice,
+  id: SheetColumn | undefined,
+): readonly string[] {
+  const numbers = findNumbers(survey)
+    .filter(({ length }) => length > 1)
+    .flatMap(({ vector }) => vector);
+  const covered = [...columns, id, ...(hasEmbedding ? numbers : [])];
+  const names = rowColumns(survey)
+    .filter((column) => !covered.includes(column) && !column.cells.every(isMissing))
+    .map(({ at, name }) => name || `column ${at + 1}`);
+  const aside = numbers.length > 0 && !hasEmbedding ? " Numbers such as prices are not taken for an embedding." : "";
+  return [
+    ...(names.length > 0 ? [`Not embedded, so not searchable: ${formatColumnNames(names)}.${aside}`] : []),
+    ...(numbers.length > 0 && hasEmbedding ? ["The file's own vectors are not used."] : []),
+  ];
+}
+
 async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<TextTable> {
   const choice = chooseTexts(sheets, choices);
   const { survey, columns, textColumn, otherTables } = choice;
   const id = chooseIds(survey, choices);
   const { ids, texts, notes, isNumbered } = await readTextRows(survey.sheet, columns, id, choices);
-  const numbers = findNumbers(survey)
-    .filter(({ length }) => length > 1)
-    .flatMap(({ vector }) => vector);
   return {
     ids,
     texts,
@@ -152,9 +164,8 @@ async function readTextSheets(sheets: readonly Sheet[], choices: VectorReadOptio
     columns: survey.sheet.header?.filter(Boolean) ?? [],
     notes: [
       ...notes,
-      otherTables.length > 0 && `Other tables with texts were left out: ${formatColumnNames(otherTables)}.`,
-      numbers.length > 0 &&
-        (choice.hasEmbedding ? "The file's own vectors are not used." : describeDoubtedColumns(numbers)),
+      otherTables.length > 0 && `Other tables with texts are left out: ${formatColumnNames(otherTables)}.`,
+      ...(choices.queries ? [] : describeUnusedColumns(choice, id)),
     ].filter((note) => note !== false),
   };
 }

@@ -33,6 +33,8 @@ export interface ReadProblem {
   readonly canLeaveOut?: boolean;
   /** True if the user needs to specify the text encoding. */
   readonly wantsEncoding?: boolean;
+  /** The part of the requested text columns that is none of `columns`. */
+  readonly unknownTextColumn?: string;
   /** Set if the file was refused as vectors, but has texts that could be embedded. */
   readonly hasTexts?: true;
 }

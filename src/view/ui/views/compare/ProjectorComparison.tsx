@@ -10,7 +10,7 @@ import { CompareTable } from "./CompareTable.tsx";
 import {
   concludeRuns,
   describeBacklogWrites,
-  describeMissingFailure,
+  describeMissingEvidence,
   describeSharedFault,
   describeWhoLostWhat,
 } from "./comparisonSummary.ts";
@@ -70,10 +70,11 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
   const [isTable, setTable] = useState(false);
   const isOver = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
   const trouble = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
-  const { conclusion, answer, omitted, waited } = useMemo(() => {
+  const { conclusion, caveat, answer, omitted, waited } = useMemo(() => {
     const known = completedRuns(columns);
     return {
       conclusion: concludeRuns(known, order),
+      caveat: describeMissingEvidence(known, order),
       answer: describeWhoLostWhat(known),
       omitted: describeOmittedActions(order, known),
       waited: describeBacklogWrites(known, order.from),
@@ -87,7 +88,7 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
     <div className="compare-class column gap-3 medium">
       {notes === "" ? null : <p>{notes}</p>}
       <p className="compare-answer bold balanced" role="status">
-        {isTable ? conclusion.verdict : (describeMissingFailure(order) ?? (isOver ? answer : question))}
+        {isTable ? conclusion.verdict : (caveat ?? (isOver ? answer : question))}
       </p>
       {waited === "" ? null : <p className="quiet">{waited}</p>}
       {isTable ? (

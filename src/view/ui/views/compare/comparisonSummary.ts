@@ -133,8 +133,17 @@ function toComparedCase({ title, run: { settings, voters, inputs, measures } }: 
   };
 }
 
-/** Replaces the verdict if there is no fault, because the least durable mode would then always win. */
-export function describeMissingFailure(order: ComparisonRequest): string | undefined {
+/** Requests from before the period count if they had an outcome in it. */
+function isIdle({ run: { measures } }: NamedRun): boolean {
+  const { clients, acknowledged, answers, failed, unknown, lost, discarded, missing } = measures;
+  const sent = clients.writes.requests + clients.reads.requests + clients.searches.requests;
+  return [sent, acknowledged, answers, failed, unknown, lost, discarded, missing].every((count) => !count);
+}
+
+/** Replaces the verdict if there are no requests, or no fault, without which the least durable mode always wins. */
+export function describeMissingEvidence(runs: readonly NamedRun[], order: ComparisonRequest): string | undefined {
+  if (runs.length > 0 && runs.every(isIdle))
+    return "No requests were sent in this period. To get some, turn on “Other traffic” in the Write panel before you cause a failure.";
   if (includesFault(order)) return undefined;
   const subject = order.kind === "runs" ? "Neither branch has a failure" : "Your run has no failure";
   return `${subject} in this period, so this shows what replication costs, but not what it protects.`;
@@ -146,7 +155,7 @@ export function concludeRuns(runs: readonly NamedRun[], order: ComparisonRequest
   const noun = order.kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
   const cases = runs.map(toComparedCase);
   const { verdict, findings } = concludeComparison(cases, { noun, scope: "in this period", isBesideTable: true });
-  return { verdict: describeMissingFailure(order) ?? verdict, findings };
+  return { verdict: describeMissingEvidence(runs, order) ?? verdict, findings };
 }
 
 /**

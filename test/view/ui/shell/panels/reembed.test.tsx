@@ -2,6 +2,8 @@
 import { screen } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
+import { lexicalEmbedder } from "../../../../../src/data/texts/textEmbedder.ts";
+import { embedTextFile } from "../../../../../src/data/texts/textFile.ts";
 import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
@@ -35,6 +37,20 @@ describe("the embedding model in the settings", () => {
     expect(names()).toEqual(["Change everybody"]);
     await app.emit({ ...placed, embedding: { second: [c1], left: 1 } });
     expect(screen.getByText(/ 1 item still has to be re-embedded\.$/)).toBeDefined();
+  });
+
+  it.each([
+    ["minilm", "all-MiniLM-L6-v2"],
+    ["lexical", "lexical embedder"],
+  ] as const)("names the embedder %s of imported texts", async (embedder, name) => {
+    const file = { source: { file: "a.txt", bytes: 3 }, ids: ["a"], texts: ["tea"] };
+    const { table } = await embedTextFile(file, lexicalEmbedder);
+    const config = aConfig(3);
+    const workload = { ...config.workload, dataset: { ...table.data, embedder } };
+    const app = await renderPanel({ frame: aFrame({ config: { ...config, workload } }) });
+    await openSettings(app);
+    await app.user.click(await screen.findByText(name));
+    expect(await screen.findByText(/simulated second model/)).toHaveTextContent(name);
   });
 
   it("offers to restart with the letter-based model if the run is already semantic", async () => {

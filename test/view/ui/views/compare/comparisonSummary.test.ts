@@ -20,6 +20,7 @@ import {
   kindOfCluster,
   MODEL_VERSION,
 } from "../../../../../src/model/protocol/config/config.ts";
+import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
 import {
   concludeRuns,
   describeBacklogWrites,
@@ -180,6 +181,18 @@ describe("the conclusion", () => {
     expect(conclude(runsOf([LEADERLESS, { ...LEADERLESS, writeQuorum: 1 }], []))).toContain(
       "Durability: Leaderless W=1 lost nothing here, but can lose acknowledged writes if a disk fails.",
     );
+  });
+
+  it("says how to get requests if none were sent, unless an earlier write was lost", () => {
+    const config = { ...inputs.config, workload: { ...inputs.config.workload, ...NO_TRAFFIC } };
+    const comparer = new RunComparer({ ...order, columns: MODES, inputs: { ...inputs, config } }, datasetByName);
+    comparer.advance();
+    const idle = present(comparer.result?.[0], "the first run").measures;
+    expect(conclude(runsOf(MODES, [idle, idle, idle]))[0]).toMatch(
+      /^No requests were sent.*Other traffic.*Write panel/,
+    );
+    for (const other of [{ lost: 1 }, { clients: buildClientFigures() }])
+      expect(conclude(runsOf(MODES, [{ ...idle, ...other }, idle, idle]))[0]).not.toContain("No requests");
   });
 
   it("ignores insignificant differences, and a lack of quorum that no client noticed", () => {

@@ -2,7 +2,9 @@
 
 import { plural } from "../../../../../base/formatText.ts";
 import { type ClientId, clientIds, nameOf } from "../../../../../base/ids.ts";
+import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
+import { findTextEmbedder } from "../../../../../model/protocol/dataset.ts";
 import type { EmbeddingFrame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { replayWithLexicalEmbeddings } from "../../../../controllers/lexicalReplay.ts";
@@ -44,6 +46,8 @@ function describeMigrationProgress({ second, left }: EmbeddingFrame): string {
 function summarizeModel(workload: RunConfig["workload"], migration: EmbeddingFrame | undefined): string {
   if (migration !== undefined)
     return migration.left === 0 && migration.second.length === workload.clients ? "second model" : "two models";
+  const embedder = findTextEmbedder(workload.dataset);
+  if (embedder !== undefined) return EMBEDDERS[embedder].label.replace(/^the /, "");
   if (workload.dataset !== "products") return "original";
   return workload.embedding === "meaning" ? "by meaning" : "by spelling";
 }
@@ -53,6 +57,9 @@ function explainMigration({ dataset, embedding }: RunConfig["workload"]): string
   if (dataset === "products" && embedding === "letters") {
     return `This shop matches text by spelling. A semantic model finds more of what people are looking for. ${meanwhile}`;
   }
+  const embedder = findTextEmbedder(dataset);
+  if (embedder !== undefined)
+    return `Your texts are embedded with ${EMBEDDERS[embedder].label}. You can migrate to a simulated second model, which only rearranges each embedding's numbers. ${meanwhile}`;
   return `A second model gives the same text a different embedding. ${meanwhile}`;
 }
 
