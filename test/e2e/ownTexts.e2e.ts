@@ -42,7 +42,12 @@ for (const { choice, question, skipReason } of CASES)
     await expectAccessible(page, "the preview of texts");
     await button("Start the run").click();
 
-    await page.getByRole("textbox", { name: "Search items" }).fill(question);
+    const field = page.getByRole("textbox", { name: "Search items" });
+    await field.fill("zebra");
+    await expect(
+      page.getByText(choice === "Words" ? "No result has your keywords." : /^Matches meaning/),
+    ).toBeVisible();
+    await field.fill(question);
     const best = page.getByRole("list", { name: "Results" }).getByRole("button").first();
     await expect(best).toContainText("within 30 days");
     await page.getByRole("tab", { name: /^r3/ }).click();
@@ -53,13 +58,14 @@ for (const { choice, question, skipReason } of CASES)
     await page.getByLabel("Text", { exact: true }).fill("What is the refund policy?\nWe refund you within 14 days.");
     await button("Send write").click();
     await expect(page.getByRole("region", { name: "What happens" })).toContainText("sends v2");
-    await button("Search items").click();
     await play(page);
     await expect(replica(page, "r3", /.*stale/)).toBeVisible();
+    await button("Search items").click();
     await page.getByRole("tab", { name: /^r1/ }).click();
     await expect(best).toContainText("within 14 days");
     await page.getByRole("tab", { name: /^r3/ }).click();
     await expect(best).toContainText(/within 30 days.*stale text/);
+    await expect(page.getByText(/^Results for “/)).toContainText("r3 1 stale");
     await button("Send from c3").click();
     await expect(page.getByRole("tab", { name: /^r1/ })).toBeHidden();
     await expect(page.getByRole("region", { name: "Search panel" })).toContainText(/within 30 days.*stale/);

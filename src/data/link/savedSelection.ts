@@ -29,6 +29,8 @@ const shortText = z.optional(z.string().check(z.maxLength(MAX_SAVED_QUERY_LENGTH
 /** Without `text` and `similarTo`, the query is the dataset's example. */
 const search = strictRecord({
   text: shortText,
+  /** The text's vector from all-MiniLM-L6-v2, as 384 float32 values in base64. */
+  vector: z.optional(z.string().check(z.regex(/^[A-Za-z0-9+/]{2048}$/))),
   /** The id of the item whose vector is the query. */
   similarTo: shortText,
   /** The search panel's page. Absent if the panel is closed. */

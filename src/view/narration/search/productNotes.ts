@@ -23,11 +23,6 @@ export function formatProductValue(payload: ItemPayload): string {
   }
 }
 
-/** The lines of an imported text that follow its name, such as the answer to a question. */
-export function formatTextBody(payload: ItemPayload): string {
-  return payload.kind === "row" ? (/[\r\n]\s*(.{1,400})/su.exec(payload.text.trim())?.[1] ?? "") : "";
-}
-
 function describeStaleProduct({ item, now }: MarkedResult): Note {
   if (now === undefined) return { words: "stale" };
   if (now.kind === "row" && item.payload.kind === "row")

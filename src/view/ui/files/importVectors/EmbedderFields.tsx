@@ -17,7 +17,7 @@ import type { FileImport } from "./useFileImport.ts";
 const SUGGESTED_SAMPLE_ROWS = 2_000;
 
 const MODEL = EMBEDDERS.minilm.label;
-const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB) and runs in your browser.`;
+const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB with its runtime) and runs in your browser.`;
 
 const EMBEDDER_CHOICES = [
   { value: "lexical", label: "Words" },
@@ -33,17 +33,16 @@ function ModelNote({
   readonly failure?: string | undefined;
 }): ReactNode {
   const { embeddingService } = useServices();
-  const [found, setFound] = useState<{ readonly problem: string | undefined }>();
+  const [problem, setProblem] = useState<string>();
   useEffect(() => {
-    const check = async (): Promise<void> =>
-      setFound({ problem: await embeddingService.findModelProblem().catch(errorMessage) });
+    const check = async (): Promise<void> => setProblem(await embeddingService.findModelProblem().catch(errorMessage));
     void check();
     // The user may come back from downloading the model in a terminal.
     window.addEventListener("focus", check);
     return () => window.removeEventListener("focus", check);
   }, [embeddingService]);
-  if (found === undefined || failure !== undefined) return null;
-  return found.problem ?? (isWanted ? MODEL_NOTE : "Choose Meaning to use an embedding model.");
+  if (failure !== undefined) return null;
+  return problem ?? (isWanted ? MODEL_NOTE : "Choose Meaning to use an embedding model.");
 }
 
 interface FieldsProps {

@@ -12,7 +12,7 @@ import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/text
 import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
-import { showSearch } from "../../../controllers/search.ts";
+import { setTextQuery, showSearch } from "../../../controllers/search.ts";
 import { formatCount } from "../../../store/format.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
@@ -144,6 +144,17 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
   void storeVectors(table);
 }
 
+/** Asks the present query again in the next run, so that the user sees what the other embedder finds. */
+function keepQuery(services: AppServices): void {
+  const { query, runId } = services.store.getState();
+  if (query.text === "") return;
+  const stop = services.store.subscribe((state) => {
+    if (state.runId === runId) return;
+    stop();
+    void setTextQuery(services, query.text);
+  });
+}
+
 interface ImportDialogProps {
   readonly request: VectorImportRequest | undefined;
 }
@@ -158,6 +169,7 @@ export default function ImportDialog({ request }: ImportDialogProps) {
   });
   const start = (embedded: EmbeddedFile, replicaCount: number): void => {
     close();
+    if (!loading.hasFile) keepQuery(services);
     startImportedRun(services, embedded, replicaCount);
   };
   const { task, choices } = loading;

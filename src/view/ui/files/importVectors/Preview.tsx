@@ -8,6 +8,7 @@ import { estimateMemoryBytes, MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } fr
 import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
 import type { EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";
+import { joinLines } from "../../../narration/search/importedText.ts";
 import { formatCount } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
@@ -18,6 +19,7 @@ import { QueryEmbedderFields, TextEmbedderFields } from "./EmbedderFields.tsx";
 import type { FileImport, ImportPhase, ParsedFile } from "./useFileImport.ts";
 
 const PREVIEW_ROWS = 5;
+const PREVIEW_TEXTS = 3;
 const PREVIEW_DIMENSIONS = 3;
 
 function formatNorms(norms: Float64Array): string {
@@ -89,13 +91,17 @@ function FirstRows({ read }: { readonly read: ParsedFile }) {
           </tr>
         </thead>
         <tbody>
-          {ids.slice(0, PREVIEW_ROWS).map((id, row) => (
+          {ids.slice(0, "table" in read ? PREVIEW_ROWS : PREVIEW_TEXTS).map((id, row) => (
             <tr key={id}>
               <th scope="row" className="mono plain unbroken">
                 {id}
               </th>
               <td>
-                {texts[row] === "" ? <span className="note">none</span> : <p className="two-lines">{texts[row]}</p>}
+                {texts[row] === "" ? (
+                  <span className="note">none</span>
+                ) : (
+                  <p className="two-lines">{joinLines(texts[row] ?? "")}</p>
+                )}
               </td>
               {"table" in read ? (
                 <td className="digits">{formatVectorStart(read.table, read.norms[row] ?? 1, row)}</td>

@@ -3,6 +3,7 @@ import { type KeyboardEvent, useDeferredValue, useId, useMemo, useRef, useState 
 import { type FoundRows, findRows } from "../../../../data/findRows.ts";
 import { getLoadedDataset, isDatasetInMemory } from "../../../../data/loadedDatasets.ts";
 import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
+import { joinLines } from "../../../narration/search/importedText.ts";
 import { useSearchFocus } from "../../shared/controls/useSearchFocus.ts";
 
 const MAX_SUGGESTIONS = 8;
@@ -96,13 +97,17 @@ function Suggestions({ found, onChoose }: SuggestionsProps) {
               onClick={({ detail }) => onChoose(row, detail === 0)}
             >
               <span className="one-line small mono">{row.id}</span>
-              <span className="one-line quiet">{row.drafts[0]?.text ?? ""}</span>
+              <span className="one-line quiet">{joinLines(row.drafts[0]?.text ?? "")}</span>
             </button>
           </li>
         ))}
       </ul>
       <p className="note" role="status">
-        {rows.length === 0 ? "No item’s text or id matches." : hasMore ? "Keep typing to narrow the list." : ""}
+        {rows.length === 0
+          ? "No item’s text or id matches."
+          : hasMore
+            ? "More items match. Type to narrow the list."
+            : ""}
       </p>
     </>
   );

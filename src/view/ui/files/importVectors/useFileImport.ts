@@ -144,8 +144,13 @@ export function useFileImport(
     else setPhase({ kind: "choose", problem });
   };
 
-  const showResult = (result: ImportResult, file: string, chosen: DataFileOptions): void => {
-    if (!result.ok) {
+  const showResult = (result: ImportResult, { name: file, file: { size } }: Source, chosen: DataFileOptions): void => {
+    if (!result.ok && wanted?.embedder !== undefined && (wanted.bytes ?? size) !== size)
+      setPhase({
+        kind: "choose",
+        problem: `${file} is not the file that this run was made with. ${result.problem.message}`,
+      });
+    else if (!result.ok) {
       const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
       if (columns !== undefined) setPhase({ kind: "columns", file, problem: message, columns });
       else setPhase({ kind: "choose", problem: message, remedies: suggestRemedies(result.problem, chosen) });
@@ -174,7 +179,7 @@ export function useFileImport(
         signal.addEventListener("abort", reading.cancel);
         return reading.result;
       },
-      (result) => showResult(result, name, chosen),
+      (result) => showResult(result, { file, name }, chosen),
     );
   };
 

@@ -17,7 +17,7 @@ export function DatasetNote({ dataset }: { readonly dataset: DatasetName }): Rea
   };
   return (
     <>
-      <p className="note">
+      <p className="breaks">
         The link and the file do not include your {embedder === undefined ? "vectors" : "imported texts"}, so send{" "}
         {file} too. The page asks for it, and the command line looks for it next to the scenario.
         {embedder === "minilm" ? " Recipients without the model need a copy with vectors instead." : ""}

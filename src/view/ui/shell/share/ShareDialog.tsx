@@ -158,13 +158,13 @@ export default function ShareDialog() {
         note={isFile ? "This page is a local file, so the link only works on this computer." : undefined}
         isMain={!framed.isLesson}
       />
+      <DatasetNote dataset={content.inputs.config.workload.dataset} />
       <div className="columns rows gap-4 tops">
         <ShareQrCode page={page} onPage={setPage} target={forPhones} />
         <div className="rows gap-3">
           {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
           <DownloadButtons content={content} page={page} />
           <p className="note">The file is a scenario. Drop it on this page to open it.</p>
-          <DatasetNote dataset={content.inputs.config.workload.dataset} />
           {getLecturerToken() === undefined ? null : (
             <p className="note">Students can answer by phone. Press F to present, then choose “Show the join code”.</p>
           )}

@@ -3,6 +3,7 @@ import { clientId, replicaId } from "../../../../base/ids.ts";
 import { toFirstModelVector } from "../../../../data/firstModelVector.ts";
 import { MAX_SAVED_QUERY_LENGTH, type SavedSearch } from "../../../../data/link/savedSelection.ts";
 import { getLoadedDataset } from "../../../../data/loadedDatasets.ts";
+import { decodeVectorBase64, encodeVectorBase64 } from "../../../../data/scenarios/parsing/valueCodecs.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../../../model/protocol/replication/replicaContents.ts";
 import { setDefaultQuery, setQuery, setTextQuery, showSearch, updateSearch } from "../../../controllers/search.ts";
@@ -15,6 +16,12 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { isEmbedded } from "../../shared/browser/embedUrl.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
+const MAX_NORM_ERROR = 1e-4;
+
+function needsModel(state: ViewState): boolean {
+  return findTextEmbedder(selectDataset(state)) === "minilm";
+}
+
 function shorten(text: string | undefined): string | undefined {
   return text?.slice(0, MAX_SAVED_QUERY_LENGTH);
 }
@@ -22,7 +29,12 @@ function shorten(text: string | undefined): string | undefined {
 export function captureSearch(state: ViewState): SavedSearch | undefined {
   const { query, search, clients, picture } = state;
   const { text, itemId, label, isExample } = query;
-  const asked = isExample ? {} : itemId === undefined ? { text: shorten(text) } : { similarTo: shorten(itemId) };
+  const embedded = query.vector && text !== "" && needsModel(state) && { vector: encodeVectorBase64(query.vector) };
+  const asked = isExample
+    ? {}
+    : itemId === undefined
+      ? { text: shorten(text), ...embedded }
+      : { similarTo: shorten(itemId) };
   const isOnMap = picture === "map" && label !== "";
   // Without its lesson, the panel would show the results and marks that the lesson withholds.
   if (selectLessonProgress(state) !== undefined) return isOnMap ? asked : undefined;
@@ -52,23 +64,21 @@ async function findSimilarQuery({ store, session }: AppServices, id: string): Pr
   return createVectorQuery({ id, payload, values: news.areReembedded[at] ? toFirstModelVector(values) : values });
 }
 
-/** Opening a link never loads the model. Unless the run recorded the query's vector, the query waits for Enter. */
-async function restoreTextQuery(services: AppServices, text: string): Promise<void> {
-  if (findTextEmbedder(selectDataset(services.store.getState())) !== "minilm") return setTextQuery(services, text);
-  const label = text.trim();
-  const [vector] = (await services.session.inputs()).inputs.commands.flatMap(({ command }) =>
-    command.kind === "search" && command.text?.trim() === label ? [command.values] : [],
-  );
-  setQuery(services, { ...EMPTY_QUERY, text, label, vector });
+/** Opening a link never loads the model. Without a usable vector, the query waits for Enter. */
+async function restoreTextQuery(services: AppServices, { text, vector }: SavedSearch): Promise<void> {
+  if (text === undefined) return setDefaultQuery(services);
+  if (!needsModel(services.store.getState())) return setTextQuery(services, text);
+  const values = decodeVectorBase64(vector ?? "");
+  const isUsable = Math.abs(Math.hypot(...values) - 1) < MAX_NORM_ERROR;
+  setQuery(services, { ...EMPTY_QUERY, text, label: text.trim(), vector: isUsable ? values : undefined });
 }
 
 /** The panel ignores a replica or a client that the run does not have. */
 export async function restoreSearch(services: AppServices, saved: SavedSearch): Promise<void> {
   const { store, session } = services;
-  const { text, similarTo, page, result, marked, replica, client } = saved;
+  const { similarTo, page, result, marked, replica, client } = saved;
   setQuery(services, similarTo === undefined ? EMPTY_QUERY : await findSimilarQuery(services, similarTo));
-  if (similarTo === undefined)
-    await (text === undefined ? setDefaultQuery(services) : restoreTextQuery(services, text));
+  if (similarTo === undefined) await restoreTextQuery(services, saved);
   const item = result === undefined ? undefined : (await session.ask("items")).find(({ id }) => id === result);
   updateSearch(services, {
     replicaId: replica ? replicaId(replica) : undefined,

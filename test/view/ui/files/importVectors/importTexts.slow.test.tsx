@@ -170,8 +170,11 @@ describe("a run of texts", () => {
 
   it("changes from words to meaning without the file", async () => {
     const app = await openRun(lexicalEmbedder, withModel());
+    await app.user.type(app.field, "hat{Enter}");
     await click(app, "Search by meaning…");
     expect(await start(app)).toMatchObject({ dataset: { file: "a.txt", embedder: "minilm", dimension: 384 } });
+    await app.emit({ runId: 9, config: app.session.opened[0]?.inputs.config ?? aConfig(3) });
+    await waitFor(() => expect(app.store.getState().query.vector).toHaveLength(384));
   });
 
   it("keeps the text and offers the search by item if the model is missing", async () => {

@@ -1,8 +1,10 @@
 /** Says how a typed query is matched with imported items. */
 import type { ReactNode } from "react";
+import { tokenize, weighWords } from "../../../../../data/lexicalEmbedder.ts";
 import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { buildSearchTable } from "../../../../store/search/searchTable.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { useView } from "../../../shared/hooks/appContext.ts";
@@ -15,6 +17,18 @@ function describeModel({ query, search }: ViewState): string {
   return `Matches meaning in English (${label}).`;
 }
 
+/** A vector search returns its nearest items even if they have nothing in common with the query. */
+function WordMatch(): ReactNode {
+  const comparison = useView((state) => state.comparison);
+  const words = weighWords([{ text: useView((state) => state.answeredQuery.text), weight: 1 }]);
+  const rows = comparison === undefined || words.length === 0 ? [] : buildSearchTable(comparison).rows;
+  const found = new Set(
+    rows.flatMap(({ item: { payload } }) => (payload.kind === "row" ? tokenize(payload.text) : [])),
+  );
+  const isUnrelated = rows.length > 0 && !words.some(([word]) => found.has(word));
+  return isUnrelated ? <b className="ink">No result has your keywords.</b> : "Matches words.";
+}
+
 export function EmbedderNote(): ReactNode {
   const dataset = useView(selectDataset);
   const model = useView(describeModel);
@@ -24,7 +38,7 @@ export function EmbedderNote(): ReactNode {
   if (embedder === "minilm") return <p className="search-embedder note">{model}</p>;
   return (
     <p className="search-embedder note">
-      Matches words.{" "}
+      <WordMatch />{" "}
       <LinkButton onPress={() => openDialog({ kind: "load", request: { textsOf: dataset } })}>
         Search by meaning…
       </LinkButton>

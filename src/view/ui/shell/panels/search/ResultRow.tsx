@@ -1,11 +1,14 @@
 /** The parts that previews and sent searches share: a product's row, and the line that names the results' source. */
 
 import type { ReactNode } from "react";
+import { initialItemPayload } from "../../../../../data/itemNames.ts";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
-import { formatTextBody } from "../../../../narration/search/productNotes.ts";
+import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { formatTextBody } from "../../../../narration/search/importedText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useItemHighlight } from "../../../shared/controls/useItemHighlight.ts";
+import { useView } from "../../../shared/hooks/appContext.ts";
 import { FollowedTag } from "./FollowedResult.tsx";
 
 interface ResultRowProps {
@@ -13,6 +16,8 @@ interface ResultRowProps {
   readonly name: string;
   /** The content for the picture; undefined if the page does not know it. */
   readonly payload: ItemPayload | undefined;
+  /** The content that a stale result should have. */
+  readonly current?: ItemPayload | undefined;
   /** True for a product that the answer should have had. */
   readonly isAbsent?: boolean;
   readonly isWrong?: boolean;
@@ -45,6 +50,7 @@ export function ResultRow({
   id,
   name,
   payload,
+  current,
   isAbsent,
   isWrong,
   score,
@@ -53,7 +59,8 @@ export function ResultRow({
   onPress,
 }: ResultRowProps): ReactNode {
   const Row = onPress === undefined ? "div" : "button";
-  const body = payload && formatTextBody(payload);
+  const dataset = useView(selectDataset);
+  const body = payload?.kind === "row" && formatTextBody(payload, current ?? initialItemPayload(dataset, id));
   return (
     <li className="line line-above" data-wrong={isWrong || isAbsent ? "" : undefined} {...useItemHighlight(id)}>
       <Row

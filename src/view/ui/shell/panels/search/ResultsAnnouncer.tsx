@@ -6,7 +6,7 @@ import type { SearchComparison } from "../../../../../model/protocol/search/sear
 import { shownName } from "../../../../names/shownNames.ts";
 import { buildSearchTable, summarizeSearchFaults } from "../../../../store/search/searchTable.ts";
 import type { SearchQuery } from "../../../../store/uiState.ts";
-import { useView } from "../../../shared/hooks/appContext.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const MAX_ANNOUNCED_ITEMS = 3;
 
@@ -32,11 +32,14 @@ export function ResultsAnnouncer({ comparison }: { readonly comparison: SearchCo
   const [said, setSaid] = useState<Announcement>();
   /** The last query announced. */
   const told = useRef<SearchQuery>(undefined);
+  // A panel that is opened again begins with the results that it last showed, until the next poll replaces them.
+  const { frames } = useServices();
+  const [outdated] = useState(() => (comparison.at < (frames.latest?.virtualNow ?? 0) ? comparison : undefined));
   useEffect(() => {
-    if (told.current === query || !isAnswered) return;
+    if (told.current === query || !isAnswered || comparison === outdated) return;
     told.current = query;
     setSaid({ query, branch, text: formatAnnouncement(query.label, comparison) });
-  }, [query, isAnswered, branch, comparison]);
+  }, [query, isAnswered, branch, comparison, outdated]);
   return (
     <p className="only-read" role="status">
       {said?.query === query && said.branch === branch ? said.text : ""}

@@ -60,7 +60,16 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
       <span className={style}>{note.words}</span> {note.value ?? correction} {write}
     </>
   );
-  return <ResultRow {...row} isWrong={isWrong} value={price} note={words} onPress={open} />;
+  return (
+    <ResultRow
+      {...row}
+      current={isWrong ? now : undefined}
+      isWrong={isWrong}
+      value={price}
+      note={words}
+      onPress={open}
+    />
+  );
 }
 
 /** A placeholder for the product that a lesson asks about, unless the list already has a row for it. */

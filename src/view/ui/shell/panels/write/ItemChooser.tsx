@@ -4,7 +4,7 @@ import { useShallow } from "zustand/react/shallow";
 import { itemNames } from "../../../../../data/itemNames.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
-import { formatTextBody } from "../../../../narration/search/productNotes.ts";
+import { formatTextBody } from "../../../../narration/search/importedText.ts";
 import { findLossTimes } from "../../../../narration/writes/lossTimes.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

@@ -1,7 +1,7 @@
 /** A tile with a product's picture, colour or initials, and helpers for its captions. */
 
 import type { ItemPayload } from "../../../../../../model/protocol/item.ts";
-import { formatTextBody } from "../../../../../narration/search/productNotes.ts";
+import { formatTextBody } from "../../../../../narration/search/importedText.ts";
 import { formatPrice } from "../../../../../store/format.ts";
 import { findProductImage } from "../../../../drawing/productImages/findProductImage.ts";
 import { ProductImage } from "../../../../drawing/productImages/ProductImage.tsx";
