@@ -17,7 +17,7 @@ import type { FileImport } from "./useFileImport.ts";
 const SUGGESTED_SAMPLE_ROWS = 2_000;
 
 const MODEL = EMBEDDERS.minilm.label;
-const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB with its runtime) and runs in your browser.`;
+const MODEL_NOTE = `${MODEL} is made for English. It loads from this site (39 MB with its runtime) and takes about 300 MB of your browser’s memory.`;
 
 const EMBEDDER_CHOICES = [
   { value: "lexical", label: "Words" },

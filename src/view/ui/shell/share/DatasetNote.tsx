@@ -16,10 +16,10 @@ export function DatasetNote({ dataset }: { readonly dataset: DatasetName }): Rea
     download(name, blob);
   };
   return (
-    <>
+    <div className="rows">
       <p className="breaks">
-        The link and the file do not include your {embedder === undefined ? "vectors" : "imported texts"}, so send{" "}
-        {file} too. The page asks for it, and the command line looks for it next to the scenario.
+        The link and the scenario file do not include your {embedder === undefined ? "vectors" : "imported texts"}, so
+        send {file} too. The page asks for it, and the command line looks for it next to the scenario.
         {embedder === "minilm" ? " Recipients without the model need a copy with vectors instead." : ""}
       </p>
       {embedder === undefined ? null : (
@@ -27,6 +27,6 @@ export function DatasetNote({ dataset }: { readonly dataset: DatasetName }): Rea
           Save with vectors
         </Button>
       )}
-    </>
+    </div>
   );
 }
