@@ -22,7 +22,7 @@ export interface LoadedFile {
   readonly isKept: boolean;
 }
 
-/** Stores the files and the script, and drops those of other versions. */
+/** Stores the files and the script, and drops other versions' files. */
 export async function keepFiles(pageUrl: string, files: readonly LoadedFile[], scriptUrl: string): Promise<void> {
   try {
     const cache = await caches.open(nameCache(pageUrl));

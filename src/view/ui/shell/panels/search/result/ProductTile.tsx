@@ -46,7 +46,9 @@ export function formatProductSubtitle(payload: ItemPayload): string {
     case "colour":
       return payload.hex;
     case "row":
-      return formatTextBody(payload).replace(/^(.{59}).{2,}/su, "$1…");
+      // A short text is the same as the name.
+      if (payload.text === payload.name) return "";
+      return (formatTextBody(payload) || payload.text).replace(/^(.{59}).{2,}/su, "$1…");
   }
 }
 
