@@ -264,7 +264,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "host"], packages: ["node:"] },
+  { path: "cli", layers: ["base", "model", "data", "host"], packages: ["node:", "string-width"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",

@@ -1,7 +1,7 @@
 /** Formats the table of an experiment for a terminal or as Markdown. */
 import { escapeMarkdown, formatMarkdownTable } from "../data/markdown.ts";
 import type { ResultTable } from "./experiments/experiment.ts";
-import { layOutTable, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
+import { layOutTable, measureWidth, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
 
 /** A table that is too wide for the terminal continues in further blocks, which repeat the first column. */
 export function formatTextTable({ header, rows, notes, conclusion, findings }: ResultTable): string {
@@ -12,9 +12,9 @@ export function formatTextTable({ header, rows, notes, conclusion, findings }: R
   const blocks: string[] = [];
   for (let from = 1; from < columns; ) {
     let to = from + 1;
-    while (to < columns && layOut(from, to + 1).every(({ length }) => length <= TEXT_COLUMNS)) to += 1;
+    while (to < columns && layOut(from, to + 1).every((line) => measureWidth(line) <= TEXT_COLUMNS)) to += 1;
     const lines = layOut(from, to);
-    blocks.push(lines.toSpliced(header.length, 0, "-".repeat(lines[0]?.length ?? 0)).join("\n"));
+    blocks.push(lines.toSpliced(header.length, 0, "-".repeat(measureWidth(lines[0] ?? ""))).join("\n"));
     from = to;
   }
   const paragraphs = [...notes, conclusion, ...findings].map((text) => wrapAtSpaces(text).join("\n"));

@@ -1,14 +1,34 @@
 /** Lays out plain text for a terminal. */
+import stringWidth from "string-width";
 
-/** Width of help pages and summaries, in characters. It is fixed so that the output is the same everywhere. */
+/** Width of help pages and summaries, in columns. It is fixed so that the output is the same everywhere. */
 export const TEXT_COLUMNS = 100;
 
-/** Breaks `text` at spaces into lines of at most `width` characters. A longer word gets a line to itself. */
+/** The terminal columns that `text` takes: two for a CJK character or an emoji, and none for a combining mark. */
+export function measureWidth(text: string): number {
+  return stringWidth(text);
+}
+
+function fillToWidth(text: string, width: number): string {
+  return " ".repeat(Math.max(0, width - measureWidth(text)));
+}
+
+/** Like `padEnd`, but in terminal columns. */
+export function padToWidth(text: string, width: number): string {
+  return text + fillToWidth(text, width);
+}
+
+/** Breaks `text` at spaces into lines of at most `width` columns. A longer word gets a line to itself. */
 export function wrapAtSpaces(text: string, width: number = TEXT_COLUMNS): readonly string[] {
-  if (text.length <= width) return [text];
-  const last = text.lastIndexOf(" ", width);
-  const space = last > 0 ? last : text.indexOf(" ", width);
-  return space < 0 ? [text] : [text.slice(0, space), ...wrapAtSpaces(text.slice(space + 1), width)];
+  const [first = "", ...words] = text.split(" ");
+  const lines: string[] = [];
+  let line = first;
+  for (const word of words) {
+    const fits = line === "" || measureWidth(`${line} ${word}`) <= width;
+    if (!fits) lines.push(line);
+    line = fits ? `${line} ${word}` : word;
+  }
+  return [...lines, line];
 }
 
 /** A label and the paragraphs that appear to its right. */
@@ -16,20 +36,21 @@ export type LabelledText = readonly [label: string, paragraphs: readonly string[
 
 /** Lays out two columns: labels on the left, wrapped paragraphs on the right. A label without paragraphs is omitted. */
 export function layOutLabelled(rows: readonly LabelledText[]): readonly string[] {
-  const indent = Math.max(0, ...rows.map(([label]) => label.length)) + 2;
+  const indent = Math.max(0, ...rows.map(([label]) => measureWidth(label))) + 2;
   return rows.flatMap(([label, paragraphs]) =>
     paragraphs
       .flatMap((paragraph) => wrapAtSpaces(paragraph, TEXT_COLUMNS - indent))
-      .map((line, index) => (index === 0 ? label : "").padEnd(indent) + line),
+      .map((line, index) => padToWidth(index === 0 ? label : "", indent) + line),
   );
 }
 
 /** Aligns a table's first column to the left and all other columns to the right. */
 export function layOutTable(rows: readonly (readonly string[])[]): readonly string[] {
-  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const widths = rows.map((row) => row.map(measureWidth));
+  const widthOf = (column: number): number => Math.max(...widths.map((row) => row[column] ?? 0));
   return rows.map((row) =>
     row
-      .map((cell, column) => (column === 0 ? cell.padEnd(widthOf(0)) : cell.padStart(widthOf(column))))
+      .map((cell, column) => (column === 0 ? padToWidth(cell, widthOf(0)) : fillToWidth(cell, widthOf(column)) + cell))
       .join("  ")
       .trimEnd(),
   );
