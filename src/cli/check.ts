@@ -5,9 +5,11 @@ import { errorMessage } from "../base/formatText.ts";
 import { hasSignature } from "../data/readers/bytes.ts";
 import { GZIP_SIGNATURE } from "../data/readers/gzip.ts";
 import { decodeTextFile } from "../data/scenarios/parsing/fileText.ts";
+import { SCENARIO_FORMAT } from "../data/scenarios/schema.ts";
 import { checkHistory } from "../model/checkers/offlineLinearizability.ts";
 import { CHECK_HELP, readCheckOptions } from "./checkOptions.ts";
 import { InputError, runCommand } from "./exit.ts";
+import { formatInvocation } from "./help.ts";
 import { abbreviateText } from "./histories/abbreviate.ts";
 import { describeUncheckableHistory, formatHistoryVerdict } from "./histories/formatVerdict.ts";
 import { type HistoryFile, readHistory } from "./histories/historyFile.ts";
@@ -66,6 +68,12 @@ function unpack(name: string, bytes: Uint8Array): Uint8Array {
   return content;
 }
 
+function describeScenarioMistake(name: string): string {
+  return `${name} is a scenario, not a history. Run it with "sim", which can also record a history to check:
+  ${formatInvocation("sim")} SCENARIO --history history.jsonl
+  ${formatInvocation("check")} history.jsonl`;
+}
+
 function load(path: string, initial: string | undefined): HistoryFile {
   const name = abbreviateText(path, MAX_PATH_LENGTH);
   let bytes: Uint8Array | undefined;
@@ -77,8 +85,9 @@ function load(path: string, initial: string | undefined): HistoryFile {
   if (bytes === undefined) throw new InputError(`${name}: the file ${TOO_LARGE}`);
   const text = decodeTextFile(unpack(name, bytes));
   const read = text.ok ? readHistory(text.value, initial) : text;
-  if (!read.ok) throw new InputError(`${name}: ${read.problem}`);
-  return read.history;
+  if (read.ok) return read.history;
+  const isScenario = text.ok && text.value.includes(SCENARIO_FORMAT);
+  throw new InputError(isScenario ? describeScenarioMistake(name) : `${name}: ${read.problem}`);
 }
 
 function main(args: readonly string[]): number {

@@ -23,6 +23,12 @@ async function ownHistory(name: string): Promise<readonly string[]> {
 const run = (...args: readonly string[]) => runCommand("check", args);
 
 describe("replicascope check", () => {
+  it("points to sim if it is given a scenario", async () => {
+    const { code, err } = await run(join(import.meta.dirname, "../../src/data/lessons/one-dead-machine.json"));
+    expect(code).toBe(2);
+    expect(err).toMatch(/is a scenario, not a history.*sim.* --history/s);
+  });
+
   it("unpacks a gzipped history, unless it is damaged or too large", async () => {
     const folder = mkdtempSync(join(tmpdir(), "history-"));
     const checkBytes = (name: string, bytes: Uint8Array) => {
