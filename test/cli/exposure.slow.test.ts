@@ -17,6 +17,13 @@ function actOn(at: string, action: string, ...machines: readonly string[]): read
 }
 
 describe("exposure", () => {
+  it.each(["etcd", "qdrant", "weaviate"])("calls a shard of %s recovered only once it can take writes", (preset) => {
+    const actions = [...actOn("1s", "crash", "m1", "m2", "m3"), ...actOn("5s", "restart", "m1", "m2", "m3")];
+    const runUntil = (until: string) => simulate({ cluster: { preset }, shards: oneShard, actions, until }).exposure;
+    expect(runUntil("5010ms")).toMatchObject({ stoppedShardNames: ["A"], stoppedAtEnd: ["A"] });
+    expect(runUntil("40s")).toMatchObject({ stoppedShardNames: ["A"], stoppedAtEnd: [] });
+  });
+
   it("counts a shard whose replicas are all dead, and fails requirements on it", () => {
     const exposure = {
       underreplicatedSeconds: 9,

@@ -64,7 +64,10 @@ function describeStoppedShards({ exposure, controller }: Report): readonly strin
     ];
   }
   return [
-    ...describe(stoppedAtEnd, "STOPPED and had not recovered by the end: too few replicas were left to accept writes"),
+    ...describe(
+      stoppedAtEnd,
+      "STOPPED and had not recovered by the end, after too few replicas were left to accept writes",
+    ),
     ...describe(recovered, "stopped temporarily, with too few replicas to accept writes, and then recovered"),
   ];
 }

@@ -4,6 +4,7 @@ import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { between, type Micros, toMillis, toSeconds, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/applyEffects.ts";
 import type { Observer } from "../observers/combineObservers.ts";
+import type { AvailabilityMeter } from "../observers/requests/availability.ts";
 import { RunLatencies } from "../observers/requests/latencies.ts";
 import { buildClientsReport } from "../observers/requests/requestFigures.ts";
 import type { ReadQuality } from "../observers/search/readQuality.ts";
@@ -30,6 +31,7 @@ export interface MeasuredShard {
   readonly report: Report;
   readonly latencies: RunLatencies;
   readonly readQuality: ReadQuality;
+  readonly availability: AvailabilityMeter;
   readonly exposure: ShardRiskRecorder;
 }
 
@@ -242,7 +244,7 @@ export function buildShardedReport(
     },
     moves: counts.moves,
     healing: { ...counts.healing, stalled: sum(shards, ({ exposure }) => countStalledRebuilds(exposure)) },
-    exposure: summarizeExposure(shards.map(({ exposure }) => exposure)),
+    exposure: summarizeExposure(shards),
     machines: machinesOf(sharded),
     shards: Object.fromEntries(reports.map((report, shard) => [shardName(shard), report])),
   };

@@ -29,7 +29,7 @@ function listItems({ snapshot, peerDisk }: Disk): readonly string[] {
   return [...items];
 }
 
-type Sample = Readonly<Record<"underreplicated" | "oneDeath" | "lastCopy" | "stopped", boolean>>;
+type Sample = Readonly<Record<"underreplicated" | "oneDeath" | "lastCopy" | "stopped" | "writable", boolean>>;
 
 export class ReferenceShard {
   readonly #cluster: LocalCluster;
@@ -127,7 +127,9 @@ export class ReferenceShard {
     const leaders = full.filter(({ role }) => role === "leader");
     const inMinority = leaders.filter((leader) => countVoters(leader, full) < majority);
     const senders = leaders.length > 0 ? leaders : full.filter(({ id }) => voters.includes(id));
-    const stopped = !leaders.some((leader) => commits(leader, running)) && !writesInTheEnd(running);
+    const writable =
+      cluster.mode === "leaderless" ? writesInTheEnd(running) : leaders.some((leader) => commits(leader, running));
+    const stopped = !writable && !writesInTheEnd(running);
     return {
       underreplicated: senders.every((sender) => countVoters(sender, full) < voters.length),
       oneDeath:
@@ -140,6 +142,7 @@ export class ReferenceShard {
         ),
       lastCopy: aliveVoters.filter(hasData).length <= 1,
       stopped,
+      writable,
     };
   }
 }
@@ -163,6 +166,8 @@ export function addUpExposure(intervals: readonly Interval[]): NonNullable<Repor
     stoppedSeconds: seconds("stopped"),
     stoppedShards: names("stopped").length,
     stoppedShardNames: names("stopped"),
-    stoppedAtEnd: [..."ABCDEFGH"].filter((_, shard) => intervals.at(-1)?.shards[shard]?.stopped),
+    stoppedAtEnd: [..."ABCDEFGH"].filter(
+      (name, shard) => names("stopped").includes(name) && !intervals.at(-1)?.shards[shard]?.writable,
+    ),
   };
 }
