@@ -7,10 +7,11 @@ import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillOpenRange, DrillReport, DrillSearches } from "./reportTypes.ts";
 
 export type CheckedSearches = Pick<DrillSearches, "recovery" | "onlyIsolated"> &
+  Partial<Pick<DrillSearches, "wrongUntilRepair">> &
   Readonly<Record<"outageSeconds" | "wrongSeconds" | "agreementSeconds", Pick<DrillOpenRange, "max">>>;
 
 type CheckedFailure = Pick<DrillFailure, "id" | "recovery" | "hasOutage" | "finished" | "warning"> &
-  Partial<Pick<DrillFailure, "lostItems" | "databaseWarnings">> &
+  Partial<Pick<DrillFailure, "lostItems" | "databaseWarnings" | "realFindings">> &
   Readonly<Record<"lostWrites" | "writeOutageSeconds", { readonly max: number }>> & {
     readonly searches?: CheckedSearches;
   };
@@ -65,19 +66,37 @@ function describeExcessDisagreement(
 
 function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimits): readonly string[] {
   if (searches === undefined) return [];
-  const { recovery, outageSeconds, wrongSeconds, onlyIsolated } = searches;
+  const { recovery, outageSeconds, wrongSeconds, wrongUntilRepair, onlyIsolated } = searches;
+  const wrong = `answers${onlyIsolated ? " to isolated clients" : ""} were wrong`;
   return [
     ...describeExcessTime(recovery === "alone" ? outageSeconds.max : null, limits.maxSearchOutage, {
       flag: "max-search-outage",
       endless: recovery === "never" ? "searches did not resume" : "searches failed until the fault was repaired",
       lasted: "searches failed for",
     }),
-    ...describeExcessTime(wrongSeconds.max, limits.maxWrongAnswers, {
+    ...describeExcessTime(wrongUntilRepair ? null : wrongSeconds.max, limits.maxWrongAnswers, {
       flag: "max-wrong-answers",
-      endless: "answers stayed wrong",
-      lasted: `answers${onlyIsolated ? " to isolated clients" : ""} were wrong for`,
+      endless: wrongSeconds.max === null ? "answers stayed wrong" : `${wrong} until the fault was repaired`,
+      lasted: `${wrong} for`,
     }),
   ];
+}
+
+function describeRealExcess(
+  { side, kind, range, text }: DrillFailure["realFindings"][number],
+  limits: DrillLimits,
+): readonly string[] {
+  if (kind === "loss") return describeExcessLoss(range?.max ?? 0, 0, limits).map((loss) => `real servers ${loss}`);
+  const check = (flag: string, limit: Micros | undefined): readonly string[] =>
+    describeExcessTime(range?.max ?? null, limit, { flag, endless: text, lasted: "real servers were wrong for" });
+  if (kind !== "afterRepair" && kind !== "never") return check("max-wrong-answers", limits.maxWrongAnswers);
+  return side === "writes" ? check("max-outage", limits.maxOutage) : check("max-search-outage", limits.maxSearchOutage);
+}
+
+function describeRealFindings({ realFindings = [] }: CheckedFailure, limits: DrillLimits): readonly string[] {
+  return realFindings.flatMap((finding) =>
+    describeRealExcess(finding, limits).map((problem) => `${problem} (recorded on ${finding.servers.join("; ")})`),
+  );
 }
 
 /** Losing nothing means nothing in a cluster that acknowledges no writes. */
@@ -86,12 +105,18 @@ function describeIdleCluster({ id, recovery }: CheckedFailure, { maxLost }: Dril
   return ["writes fail even when nothing is broken, so the cluster cannot pass --max-lost"];
 }
 
-function describeUnfinished(
-  { finished, warning }: CheckedFailure,
-  { maxLost, maxOutage, maxSearchOutage, maxWrongAnswers, maxDisagreement }: DrillLimits,
-): readonly string[] {
-  const limits = [maxLost, maxOutage, maxSearchOutage, maxWrongAnswers, maxDisagreement];
-  if (finished || limits.every((limit) => limit === undefined)) return [];
+export function hasLimit({
+  maxLost,
+  maxOutage,
+  maxSearchOutage,
+  maxWrongAnswers,
+  maxDisagreement,
+}: DrillLimits): boolean {
+  return [maxLost, maxOutage, maxSearchOutage, maxWrongAnswers, maxDisagreement].some((limit) => limit !== undefined);
+}
+
+function describeUnfinished({ finished, warning }: CheckedFailure, limits: DrillLimits): readonly string[] {
+  if (finished || !hasLimit(limits)) return [];
   return [`did not finish, so it cannot pass a limit. ${warning}`];
 }
 
@@ -113,6 +138,7 @@ export function listExceededLimits(
           ...describeExcessOutage(failure, limits),
           ...describeHarmToSearches(failure, limits),
           ...describeExcessDisagreement(failure, limits),
+          ...describeRealFindings(failure, limits),
           ...describeIdleCluster(failure, limits),
           ...describeUnfinished(failure, limits),
         ].map((problem) => `${name}: ${failure.id}: ${problem}`),

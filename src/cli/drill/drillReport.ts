@@ -8,6 +8,7 @@ import { describeCell } from "../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn, LossSearch } from "../../data/drill/drillTypes.ts";
 import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
 import type { FailureId } from "../../data/drill/failures.ts";
+import { listRealFindings } from "../../data/drill/realFindings.ts";
 import { describeRecordedRuns } from "../../data/drill/recordedRuns.ts";
 import { listSearchCounts } from "../../data/drill/searches/searchText.ts";
 import { findResult } from "../../data/drill/suggestions/compareCells.ts";
@@ -104,6 +105,7 @@ function reportFailure(
     cause: describeCause(result, column) ?? null,
     phases: explainTrial(result.worst, column).phases.map(({ kind, seconds }) => ({ kind, seconds })),
     recorded: describeRecordedRuns(column.setup, result),
+    realFindings: listRealFindings(column, id),
     searches: reportSearches(result),
     ...(suggestions && {
       suggestions: (suggestions.get(id)?.suggestions ?? []).map((one) => reportSuggestion(one, id)),

@@ -62,10 +62,12 @@ export interface DrillSpan extends Pick<MemberSpan, "member" | "state" | "worstA
 
 /** What a failure did to searches. The worst run for searches need not be the worst run for writes. */
 export interface DrillSearches {
-  /** The worst client's failed, late and partial searches, multiplied by its interval between searches. */
+  /** The worst client's failed, late and partial searches, multiplied by its interval between searches, or a longer time without any replica to answer that those searches missed. */
   readonly outageSeconds: DrillOpenRange;
   /** The total time in which some replica would have given a wrong answer without any error. */
   readonly wrongSeconds: DrillOpenRange;
+  /** True if answers were wrong for as long as the fault lasted, so that `wrongSeconds` grows with its length. */
+  readonly wrongUntilRepair: boolean;
   /** The time from the repair, or the last restart, until the replicas' answers stopped differing. A database warning of "agreement" makes it endless. */
   readonly agreementSeconds: DrillOpenRange;
   /** When searches resumed with the worst seed. */
@@ -144,6 +146,17 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly phases: readonly DrillPhase[];
   /** Sentences on the recordings of real servers with the same setup. Usually empty. */
   readonly recorded: readonly string[];
+  /** The recorded outcomes of a worse kind than the simulated ones. The limits count them, but no other figure does. */
+  readonly realFindings: readonly {
+    readonly side: "writes" | "searches";
+    /** "afterRepair" and "never" say when the requests resumed. Later versions may add values. */
+    readonly kind: "loss" | "wrong" | "staysWrong" | "unsearchable" | "afterRepair" | "never";
+    /** The lost writes of "loss", or the seconds of "wrong". */
+    readonly range?: DrillRange;
+    readonly text: string;
+    /** The versions that showed this, with any special conditions of their runs. */
+    readonly servers: readonly string[];
+  }[];
   readonly searches: DrillSearches;
   /** Only if requested: at most three, the best first. Empty if nothing helps, or if there is nothing to improve. */
   readonly suggestions?: readonly DrillSuggestion[];

@@ -13,6 +13,7 @@ export function reportSearches({ searches }: CellResult): DrillSearches {
   return {
     outageSeconds: reportRange(searches.outageSeconds),
     wrongSeconds: reportRange(searches.wrongSeconds),
+    wrongUntilRepair: searches.wrongUntilRepair !== undefined,
     agreementSeconds: reportRange(searches.agreementSeconds),
     recovery: searches.recovery,
     worstAnswer,

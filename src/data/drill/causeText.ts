@@ -13,7 +13,7 @@ import { configOfSetup } from "./clusterSetup.ts";
 import { nameController } from "./controllerText.ts";
 import type { CellResult, DrillColumn, FailureTrial } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
-import { FAILURES } from "./failureTable.ts";
+import { FAILURES, restartsOnlyCopy } from "./failureTable.ts";
 import { presetOfSetup, shortenOptionPath } from "./setupChanges.ts";
 
 /** A phase enters the sentence if it takes this share of the outage. The bar shows the others. */
@@ -90,9 +90,15 @@ function groupMainPhases({ outage }: FailureTrial): ReturnType<typeof groupBy<Ou
 
 function explainOutage(trial: FailureTrial, context: CauseContext, preset: Preset | undefined): readonly Sentence[] {
   const state = (kind: PhaseKind): Sentence => stateReason("outage", PHASE_WORDING[kind](context), preset);
-  const parts = groupMainPhases(trial).map(([{ kind, alongside }]) => join([kind, ...alongside].map(state), ", and "));
-  if (parts.length === 0) return [];
-  const { text, blamed } = join(parts, "; then ");
+  const main = groupMainPhases(trial).map(([{ kind, alongside }]) => [kind, ...alongside]);
+  if (main.length === 0) return [];
+  // A longer wait can cover the restart, but removing that wait would not remove the outage.
+  if (restartsOnlyCopy(trial.failure, context) && !main.flat().includes("replicaRestart"))
+    main.unshift(["replicaRestart"]);
+  const { text, blamed } = join(
+    main.map((kinds) => join(kinds.map(state), ", and ")),
+    "; then ",
+  );
   const { closesConnections, victim } = FAILURES[trial.failure];
   const isNoticed =
     trial.outage?.phases.some(({ kind }) => kind === "disconnect") && closesConnections && victim === "leader";

@@ -1,4 +1,5 @@
 /** For each kind of phase and of loss: its words, and the options that govern it. */
+
 import { plural } from "../../base/formatText.ts";
 import { type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import { electsLeader, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
@@ -65,12 +66,18 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     label: "without a majority of the controller",
     ...describeNoController(context, "had no majority of its members left on the clients’ side"),
   }),
-  noMetadataMajority: ({ shards }) => ({
-    label: "without a majority for the metadata",
-    clause:
-      "every write needs the leader of the metadata, and too few nodes were left on the clients’ side to elect one",
-    options: [shards ? "shards.machines" : "cluster.replicas"],
-  }),
+  noMetadataMajority: ({ cluster: { metadata }, shards }) =>
+    metadata?.voters === 1
+      ? {
+          label: "without the metadata’s only voter",
+          clause: "every write needs the leader of the metadata, and no other node can take over from its only voter",
+          options: ["cluster.metadata.voters"],
+        }
+      : {
+          label: "without a majority for the metadata",
+          clause: `every write needs the leader of the metadata, and too few ${metadata?.voters ? "voters" : "nodes"} were left on the clients’ side to elect one`,
+          options: [metadata?.voters ? "cluster.metadata.voters" : shards ? "shards.machines" : "cluster.replicas"],
+        },
   metadataTimeout: ({ cluster }) => ({
     label: "until the metadata leader’s failure is noticed",
     clause: `every write needs the leader of the metadata, so all nodes refused writes, and they began to elect another only after ${formatSetTime(cluster.metadata?.leaderTimeout)}`,
@@ -161,11 +168,18 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     clause: `every write waited for a follower until that follower was ${formatSetTime(cluster.controller?.maxLag)} behind`,
     options: ["cluster.controller.maxLag"],
   }),
-  replicaRestart: ({ failure }) => ({
+  replicaRestart: ({ failure, cluster, shards }) => ({
     label: "waiting for a restart",
-    clause: "writes waited for a replica that was back before any timeout ran out",
-    // The drill bounds the other restarts, so a shorter restart time need not change them.
-    options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
+    ...(cluster.replicaCount === 1
+      ? {
+          clause: `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until it was back in service`,
+          options: ["cluster.replicas"],
+        }
+      : {
+          clause: "writes waited for a replica that was back before any timeout ran out",
+          // The drill bounds the other restarts, so a shorter restart time need not change them.
+          options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
+        }),
   }),
   catchUp: () => ({
     label: "while a follower copies the data",

@@ -34,7 +34,10 @@ export function harmsSearches({ searches }: CellResult): boolean {
 /** True if the searches that count as failed all got their answer in the end, such as from a retry. */
 export function areSearchesOnlyLate({ searches, failedSearches, partialSearches }: CellResult): boolean {
   return (
-    searches.recovery === "alone" && searches.outageSeconds.max > 0 && failedSearches.max + partialSearches.max === 0
+    searches.recovery === "alone" &&
+    !searches.worst.searches.isOutageProbed &&
+    searches.outageSeconds.max > 0 &&
+    failedSearches.max + partialSearches.max === 0
   );
 }
 
@@ -109,6 +112,9 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     searches: {
       outageSeconds: findRange(({ searches }) => toRanges(searches).outageSeconds.max),
       wrongSeconds: findRange(({ searches }) => toRanges(searches).wrongSeconds.max),
+      wrongUntilRepair: (["any", "isolated"] as const).find((who) =>
+        trials.some(({ searches }) => searches.wrongUntilRepair === who),
+      ),
       agreementSeconds: findRange(({ searches }) => toRanges(searches).agreementSeconds.max),
       recovery: findWorstRecovery(trials.map(({ searches }) => searches)),
       onlyRealDiffer: differing.length > 0 && differing.every(({ searches }) => searches.onlyRealDiffer),

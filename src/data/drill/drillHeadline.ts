@@ -3,9 +3,10 @@
 import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { areSearchesWorse, hasLoss } from "./cellResult.ts";
 import { formatOutage } from "./drillText.ts";
-import type { CellResult, DrillColumn, DrillTable, Recovery } from "./drillTypes.ts";
+import type { CellResult, DrillColumn, DrillTable } from "./drillTypes.ts";
+import { type KnownResult, listKnownResults, listRealFindings } from "./realFindings.ts";
 import { compareFindings, listFindings, type RankedFinding, type SearchFinding } from "./searches/cellSearches.ts";
-import { formatSearchSeconds } from "./searches/searchText.ts";
+import { describeSearches, formatSearchSeconds } from "./searches/searchText.ts";
 
 export interface DrillSummary {
   readonly headline: string;
@@ -17,8 +18,27 @@ const BEFORE_RESULTS: DrillSummary = {
   detail: "Each cell shows what a failure does to writes and to searches.",
 };
 
-function listResults({ cells }: DrillColumn, isBaseline = false): readonly CellResult[] {
-  return cells.flatMap((cell) => ((cell.id === "none") === isBaseline && "result" in cell ? [cell.result] : []));
+function listResults(column: DrillColumn, isBaseline = false): readonly KnownResult[] {
+  return listKnownResults(column).filter(({ id }) => (id === "none") === isBaseline);
+}
+
+interface Tally {
+  readonly count: number;
+  /** Follows the count, and is empty if the simulation shows all of these failures itself. */
+  readonly source: string;
+}
+
+function tally(results: readonly KnownResult[], matches: (result: CellResult) => boolean): Tally {
+  const same = results.filter(matches);
+  const real = same.filter(({ simulated }) => !matches(simulated)).length;
+  return {
+    count: same.length,
+    source: real === 0 ? "" : ` (${real < same.length ? `${real} ` : ""}seen only on real servers)`,
+  };
+}
+
+function describeMore(what: string, { count, source }: Tally): string {
+  return count === 0 ? "" : `, and ${what} in ${count} more${source}`;
 }
 
 function countFailures(column: DrillColumn, isComplete: boolean): string {
@@ -33,19 +53,20 @@ function failsWithoutFault(column: DrillColumn): boolean {
 function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
   if (failsWithoutFault(column)) return "writes fail even when nothing is broken.";
   const results = listResults(column);
-  const losing = results.filter(({ lostInTime }) => lostInTime.max > 0).length;
-  const late = results.filter(({ lostWrites }) => lostWrites.max > 0).length - losing;
   const failures = countFailures(column, isComplete);
-  const gone = results.filter(({ lostItems }) => lostItems.max > 0).length;
-  if (gone > 0) {
-    const more = results.filter(hasLoss).length - gone;
-    return `stored data is gone in ${gone} of ${failures}${more === 0 ? "" : `, and writes are lost in ${more} more`}.`;
+  const gone = tally(results, ({ lostItems }) => lostItems.max > 0);
+  if (gone.count > 0) {
+    const more = tally(results, (result) => hasLoss(result) && result.lostItems.max === 0);
+    return `stored data is gone in ${gone.count} of ${failures}${describeMore("writes are lost", more)}.`;
   }
-  if (losing > 0)
-    return `writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
-  if (late > 0) return `only late writes lost, in ${late} of ${failures}.`;
-  const stopped = results.filter(({ recovery }) => recovery !== "alone").length;
-  if (stopped > 0) return `no writes lost in ${failures}, but ${plural(stopped, "needs", "need")} a repair.`;
+  const losing = tally(results, ({ lostInTime }) => lostInTime.max > 0);
+  const late = tally(results, ({ lostInTime, lostWrites }) => lostInTime.max === 0 && lostWrites.max > 0);
+  if (losing.count > 0)
+    return `writes lost in ${losing.count} of ${failures}${losing.source}${describeMore("late writes", late)}.`;
+  if (late.count > 0) return `only late writes lost, in ${late.count} of ${failures}.`;
+  const stopped = tally(results, ({ recovery }) => recovery !== "alone");
+  if (stopped.count > 0)
+    return `no writes lost in ${failures}, but ${plural(stopped.count, "needs", "need")} a repair${stopped.source}.`;
   const longest = Math.max(
     ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
   );
@@ -56,6 +77,7 @@ const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> 
   staysWrong: () => "searches stay wrong",
   neverResumes: () => "searches do not resume",
   neverAgrees: () => "replicas never agree again",
+  wrongUntilRepair: () => "searches are wrong until the fault ends",
   failsUntilRepair: () => "searches fail until the fault ends",
   wrong: (time) => `searches are wrong for up to ${time}`,
   fails: (time) => `searches fail for up to ${time}`,
@@ -68,8 +90,16 @@ function describeFindings(finding: SearchFinding, all: readonly RankedFinding[])
   return SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }));
 }
 
+/** A clause on the worst finding of one cell. */
+export function describeWorstSearches(result: CellResult): string {
+  const [worst] = listFindings(result.searches);
+  if (worst === undefined) return "searches are correct";
+  const { note } = describeSearches(result);
+  return `${describeFindings(worst.finding, [worst])}${note === undefined ? "" : ` (${note})`}`;
+}
+
 /** The worst kind of finding, and the failures that have it. */
-function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
+function describeWorstSearches(column: DrillColumn, isComplete: boolean): string {
   const list = (isBaseline: boolean) =>
     listResults(column, isBaseline)
       .flatMap(({ searches }) => listFindings(searches).map((one) => ({ ...one, onlyIsolated: searches.onlyIsolated })))
@@ -79,18 +109,42 @@ function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
     return `${describeFindings(usual.finding, [usual])} even when nothing is broken.`;
   const finding = all[0]?.finding;
   if (finding === undefined) return `no search failed or was wrong${isComplete ? "" : " so far"}.`;
-  const same = all.filter((one) => one.finding === finding);
-  const whose = finding === "wrong" && same.every(({ onlyIsolated }) => onlyIsolated) ? "isolated clients’ " : "";
+  const select = (wanted: SearchFinding): typeof all => all.filter((one) => one.finding === wanted);
+  const countWith = (wanted: SearchFinding): Tally =>
+    tally(listResults(column), ({ searches }) => listFindings(searches).some((one) => one.finding === wanted));
+  const isWrong = finding === "wrong" || finding === "wrongUntilRepair";
+  // Either kind of wrong answers would understate the other: one is longer, and the other may be commoner.
+  const [other, length] =
+    finding === "wrong" ? (["wrongUntilRepair", "until the fault ends"] as const) : (["wrong", "temporarily"] as const);
+  const isIsolated = (wanted: SearchFinding): boolean => select(wanted).every(({ onlyIsolated }) => onlyIsolated);
+  const whose = isWrong && isIsolated(finding) ? "isolated clients’ " : "";
+  const more = isWrong
+    ? describeMore(`${whose && !isIsolated(other) ? "anyone’s " : ""}${length}`, countWith(other))
+    : "";
   const baseline = usual === undefined ? "" : ", and suffer even when nothing is broken";
-  return `${whose}${describeFindings(finding, same)} in ${same.length} of ${countFailures(column, isComplete)}${baseline}.`;
+  const { count, source } = countWith(finding);
+  return `${whose}${describeFindings(finding, select(finding))} in ${count} of ${countFailures(column, isComplete)}${source}${more}${baseline}.`;
+}
+
+function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
+  const { length } = column.cells.filter(({ id }) =>
+    listRealFindings(column, id).some(({ kind }) => kind === "unsearchable"),
+  );
+  const rest = length === 0 ? "" : ` Real servers left items unsearchable in ${plural(length, "failure")}.`;
+  return describeWorstSearches(column, isComplete) + rest;
 }
 
 function leadsWithSearches(column: DrillColumn): boolean {
   return !failsWithoutFault(column) && areSearchesWorse(...listResults(column, true), ...listResults(column));
 }
 
+/** The worst kind of harm and the number of failures that do it. It continues a sentence. */
+export function describeVerdict(column: DrillColumn, isComplete: boolean): string {
+  return (leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete);
+}
+
 function summarizeColumn(column: DrillColumn, isComplete: boolean): string {
-  return `${column.name}: ${(leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete)}`;
+  return `${column.name}: ${describeVerdict(column, isComplete)}`;
 }
 
 function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
@@ -98,16 +152,18 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
     return "Its writes stall without any failure, so check the timeouts against the network.";
   const outages = listResults(column).filter(({ hasOutage }) => hasOutage);
   if (outages.length === 0) return isComplete ? "Its writes never stopped." : "Its writes have not stopped so far.";
-  const ending = (wanted: Recovery): readonly CellResult[] => outages.filter(({ recovery }) => recovery === wanted);
-  const longest = Math.max(0, ...ending("alone").map(({ writeOutageSeconds }) => writeOutageSeconds.max));
+  const longest = Math.max(
+    0,
+    ...outages.map(({ recovery, writeOutageSeconds }) => (recovery === "alone" ? writeOutageSeconds.max : 0)),
+  );
   const lengths = [
     ["alone", `for up to ${formatOutage(longest)} s`],
     ["afterRepair", "until the repair"],
     ["never", "without resuming"],
   ] as const;
   const parts = lengths.flatMap(([recovery, words]) => {
-    const count = ending(recovery).length;
-    return count === 0 ? [] : [`${words} in ${plural(count, "failure")}`];
+    const { count, source } = tally(outages, (result) => result.recovery === recovery);
+    return count === 0 ? [] : [`${words} in ${plural(count, "failure")}${source}`];
   });
   return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
 }

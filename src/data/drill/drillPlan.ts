@@ -87,11 +87,16 @@ function applyRestartTime(setup: ClusterSetup, preset: Preset | undefined): Clus
   return time === restartTimeOf(config.cluster) ? setup : withRestartTime(setup, time);
 }
 
+/** The setup that the runs use. */
+export function prepareSetup(setup: ClusterSetup, preset: Preset | undefined = presetOfSetup(setup)): ClusterSetup {
+  return applyRestartTime(prepareRun(renameAmbiguousRegions(setup)), preset);
+}
+
 /** The setup must have passed `checkSetup`. */
 export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
   // An exported run does not name its preset, but its column still carries the database's name.
   const preset = presetOfSetup(setup);
-  const tested = applyRestartTime(prepareRun(renameAmbiguousRegions(setup)), preset);
+  const tested = prepareSetup(setup, preset);
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;

@@ -8,7 +8,7 @@ import type { CellWarning } from "../databases/cellWarnings.ts";
 import type { Hazard } from "../dataLossRisk.ts";
 import type { ScenarioFile } from "../scenarios/schema.ts";
 import type { FailureId } from "./failures.ts";
-import type { Recovery, SearchCauses, SearchVerdict } from "./searches/searchTypes.ts";
+import type { MisledClients, Recovery, SearchCauses, SearchVerdict } from "./searches/searchTypes.ts";
 
 /** The sections of a scenario file that describe a cluster. `cluster.preset` stays unexpanded. */
 export type ClusterSetup = Pick<ScenarioFile, "cluster" | "shards" | "network" | "workload">;
@@ -62,6 +62,10 @@ export type { Recovery };
 
 export interface TrialSearches extends SearchVerdict {
   readonly causes: SearchCauses;
+  /** True if `outageSeconds` comes from the probes, because the clients' own searches missed the outage. */
+  readonly isOutageProbed?: boolean;
+  /** Present if answers were wrong for as long as the fault lasted, so that `wrongSeconds` grows with its length. */
+  readonly wrongUntilRepair?: MisledClients;
   readonly faultAt: Micros;
   /** The repair, or the last restart. The time to agreement counts from here. */
   readonly repairAt: Micros;
@@ -183,6 +187,8 @@ export interface Range {
 export interface CellSearches {
   readonly outageSeconds: Range;
   readonly wrongSeconds: Range;
+  /** The worst of any run. */
+  readonly wrongUntilRepair?: MisledClients | undefined;
   readonly agreementSeconds: Range;
   /** True if `agreementSeconds` is endless only because of a warning about real servers. */
   readonly onlyRealDiffer: boolean;

@@ -3,14 +3,16 @@
 import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import type { Caveat } from "../databases/settings/settingTable.ts";
+import type { SweptSetting } from "../scenarios/config/applySettings.ts";
 import { describeCause, explainTrial, formatPhase, listVisiblePhases } from "./causeText.ts";
 import type { CellResult, DrillColumn } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
+import { describeRealFinding, listRealFindings } from "./realFindings.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
 import { explainSearches } from "./searches/searchCauseText.ts";
 import { describeFlaws } from "./searches/searchText.ts";
-import { gradeAddedLoss, listGains } from "./suggestions/rankSuggestions.ts";
+import { sortAdvice } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -61,7 +63,13 @@ function listSearchLines({ searches: { worst } }: CellResult, column: DrillColum
 function listCauses(column: DrillColumn): readonly TextItem[] {
   return column.cells.flatMap((cell) => {
     const lines =
-      "result" in cell ? [...explainWrites(cell.result, column), ...listSearchLines(cell.result, column)] : [];
+      "result" in cell
+        ? [
+            ...explainWrites(cell.result, column),
+            ...listSearchLines(cell.result, column),
+            ...listRealFindings(column, cell.id).map(describeRealFinding),
+          ]
+        : [];
     return lines.length === 0 ? [] : [{ title: nameFailure(cell.id, column).title, lines }];
   });
 }
@@ -71,26 +79,29 @@ function formatFlag(assignment: string): string {
   return `--set ${/^[\w.=-]+$/.test(assignment) ? assignment : `'${assignment.replaceAll("'", "'\\''")}'`}`;
 }
 
+export function listSetFlags(settings: readonly SweptSetting[]): readonly string[] {
+  return listSetArguments({ settings }).map(formatFlag);
+}
+
 /** A change has one price, so it appears once, with every failure for which it is suggested. */
 function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly TextItem[] {
-  const all = [...searches].flatMap(([failure, { suggestions }]) => suggestions.map((one) => ({ failure, one })));
-  const grade = (same: Readonly<typeof all>): number =>
-    Math.max(...same.map(({ one, failure }) => gradeAddedLoss(one, failure)));
-  const preventsLoss = (same: Readonly<typeof all>): number =>
-    Number(same.some(({ one, failure }) => listGains(one, failure).some(({ aspect }) => aspect === "loss")));
-  const groups = groupBy(all, ({ one }) => one.change.title).toSorted(
-    (a, b) => grade(a) - grade(b) || preventsLoss(b) - preventsLoss(a),
+  const all = [...searches].flatMap(([failure, { suggestions }]) =>
+    suggestions.map((suggestion) => ({ failure, suggestion })),
   );
-  const changes = groups.map((same): TextItem => {
-    const [{ one: first }] = same;
-    const gains = same.map(
-      ({ failure, one }) => `${nameFailure(failure, column).title}: ${describeGain(one, failure).join(" ")}`,
-    );
+  const changes = groupBy(sortAdvice(all), ({ suggestion }) => suggestion.change.title).map((same): TextItem => {
+    const [{ suggestion: first }] = same;
+    // The failures keep the order of the table.
+    const gains = all
+      .filter((advice) => same.includes(advice))
+      .map(
+        ({ failure, suggestion }) =>
+          `${nameFailure(failure, column).title}: ${describeGain(suggestion, failure).join(" ")}`,
+      );
     const { replaces, caveats } = first.change;
     const price = describePrice(first)?.join(" ") ?? "Not known yet.";
     return {
       title: formatChange(first.change),
-      flags: listSetArguments(first.change).map(formatFlag).join(" "),
+      flags: listSetFlags(first.change.settings).join(" "),
       lines: [
         ...(replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`]),
         ...gains,
@@ -105,9 +116,12 @@ function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly
   return [...changes, ...helpless];
 }
 
-export function listExplanations(column: DrillColumn, searches: ColumnSuggestions = new Map()): readonly TextSection[] {
-  return [
-    { heading: "causes", items: listCauses(column) },
-    { heading: "changes that help", items: listChanges(column, searches), note: PRICE_CAVEAT },
-  ].filter(({ items }) => items.length > 0);
+export function explainChanges(column: DrillColumn, searches: ColumnSuggestions = new Map()): TextSection {
+  return { heading: "changes that help", items: listChanges(column, searches), note: PRICE_CAVEAT };
+}
+
+export function listExplanations(column: DrillColumn, searches?: ColumnSuggestions): readonly TextSection[] {
+  return [{ heading: "causes", items: listCauses(column) }, explainChanges(column, searches)].filter(
+    ({ items }) => items.length > 0,
+  );
 }

@@ -221,6 +221,10 @@ export const FAILURES: Readonly<Record<FailureId, Failure>> = {
   },
 };
 
+export function restartsOnlyCopy(id: FailureId, { cluster }: RunConfig): boolean {
+  return cluster.replicaCount === 1 && FAILURES[id].ending === "itself" && FAILURES[id].victim !== "nothing";
+}
+
 /** The name that fits all of these clusters. It speaks of a leader if any of them has one. */
 export function nameFailure(id: FailureId, ...clusters: readonly { readonly hasLeader: boolean }[]): FailureName {
   return clusters.some((cluster) => cluster.hasLeader) ? FAILURES[id].name : FAILURES[id].leaderlessName;

@@ -11,16 +11,23 @@ import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { groupConfigOf } from "../../model/protocol/controller/controllerMembers.ts";
 import type { Report } from "../../model/protocol/report.ts";
-import { measureCauses } from "../../model/report/causeMeter.ts";
+import { measureCauses, type Outage } from "../../model/report/causeMeter.ts";
 import { type ClientReport, measureClients, readRequests } from "../../model/report/clientMeter.ts";
 import { measureInitialItems } from "../../model/report/initialItemMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { type Hazard, mayLoseWrites } from "../dataLossRisk.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { chooseExtendedLength, chooseFaultTime, chooseGrace, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
+import {
+  chooseExtendedLength,
+  chooseFaultTime,
+  chooseGrace,
+  chooseStalenessLength,
+  chooseView,
+  MAX_AWAITED_RECOVERY,
+} from "./drillTiming.ts";
 import type { ClusterSetup, FailureTask, FailureTrial, TrialSearches } from "./drillTypes.ts";
 import type { PlayedFailure } from "./failureScripts.ts";
-import { FAILURES, nameFailure } from "./failureTable.ts";
+import { FAILURES, nameFailure, restartsOnlyCopy } from "./failureTable.ts";
 import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 import { chooseRepairDelay } from "./searches/repairPhase.ts";
@@ -56,6 +63,18 @@ function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards }: Pla
     cluster.replicaCount > 1 &&
     presetOfSetup(setup)?.database.whoWrites === "anybody";
   return hazards.filter((hazard) => isUnfenced || mayLoseWrites(cluster, hazard));
+}
+
+/** No election can replace an only copy, so the one in which it regains its role is a part of its restart. */
+function blameRestart(outage: Outage): Outage {
+  return {
+    ...outage,
+    phases: outage.phases.map((phase) =>
+      ["noReplica", "election", "controllerElection"].includes(phase.kind)
+        ? { ...phase, kind: "replicaRestart", alongside: [] }
+        : phase,
+    ),
+  };
 }
 
 interface FailureRun {
@@ -113,7 +132,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       isFinished: warning === undefined,
       ...verdict,
       initialItems: countItems(),
-      ...(verdict.hasOutage && outage && { outage }),
+      ...(verdict.hasOutage && outage && { outage: restartsOnlyCopy(failure, config) ? blameRestart(outage) : outage }),
       risks: listRisks(setup, config, played),
       losses,
       obstacles,
@@ -133,15 +152,24 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   return { trial: isStopped() ? trial : conclude(), wasStuck, judgeSearches };
 }
 
-/** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
+function concludeExtended({ trial, judgeSearches }: FailureRun): FailureTrial {
+  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(trial.faultLength)} s`;
+  return { ...trial, searches: judgeSearches(), warning };
+}
+
+/** If only the repair ends a write outage or wrong answers, a longer run checks whether they would have ended by themselves. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
   const first = runFailure(task, later(task.faultLength, restart));
-  const trial = { ...first.trial, searches: first.judgeSearches() };
+  let trial: FailureTrial = { ...first.trial, searches: first.judgeSearches() };
   const extended = chooseExtendedLength(config, task.faultLength);
-  if (trial.recovery !== "afterRepair" || first.wasStuck || extended <= trial.faultLength) return trial;
-  const longer = runFailure(task, extended);
-  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(extended)} s`;
-  return longer.trial.recovery === "alone" ? { ...longer.trial, searches: longer.judgeSearches(), warning } : trial;
+  if (trial.recovery === "afterRepair" && !first.wasStuck && extended > trial.faultLength) {
+    const longer = runFailure(task, extended);
+    if (longer.trial.recovery === "alone") trial = concludeExtended(longer);
+  }
+  const expired = chooseStalenessLength(config, task.faultLength);
+  if (trial.searches.wrongUntilRepair === undefined || expired <= trial.faultLength) return trial;
+  const longest = concludeExtended(runFailure(task, expired));
+  return longest.searches.wrongUntilRepair === undefined ? longest : trial;
 }

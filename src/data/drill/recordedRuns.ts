@@ -4,70 +4,107 @@ import { deepEqual } from "../../base/equality.ts";
 import { formatCount, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { PRESETS } from "../databases/presets.ts";
 import { formatRange } from "./cellResult.ts";
 import { checkSetup } from "./clusterSetup.ts";
+import { prepareSetup } from "./drillPlan.ts";
 import { formatOutage } from "./drillText.ts";
-import type { CellResult, ClusterSetup, Range } from "./drillTypes.ts";
+import type { CellResult, ClusterSetup, Range, Recovery } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import recordings from "./recordedRuns.json" with { type: "json" };
-import { configWithoutVectors } from "./setupChanges.ts";
+import { configWithoutVectors, presetOfSetup } from "./setupChanges.ts";
 
-/** Each run is its recovery, its outage in seconds, and its lost writes. */
-const runsSchema = z.array(z.tuple([z.enum(["alone", "afterRepair", "never"]), z.number(), z.number()]));
+const recoverySchema = z.enum(["alone", "afterRepair", "never"]);
+const searchesSchema = z.tuple([recoverySchema, z.nullable(z.number()), z.number()]);
+const runsSchema = z.array(z.tuple([recoverySchema, z.number(), z.number(), z.optional(searchesSchema)]));
 
-type RecordedRuns = z.infer<typeof runsSchema>;
+export interface RecordedRun {
+  readonly server: string;
+  readonly busyMachine: boolean;
+  /** True if the run can show a defect that a later version of the server fixed. */
+  readonly isFixed: boolean;
+  readonly recovery: Recovery;
+  readonly outageSeconds: number;
+  readonly lost: number;
+  /** Undefined if searches were not judged. `wrongSeconds` is null if answers stayed wrong. */
+  readonly searches:
+    | { readonly recovery: Recovery; readonly wrongSeconds: number | null; readonly unsearchable: number }
+    | undefined;
+}
+
+type Recording = (typeof recordings)[number];
 
 /** A real pause below this length is the machine's noise. */
 const LEAST_OUTAGE_SECONDS = 0.2;
 
-function findRange(values: readonly number[]): Range {
+export function findRange(values: readonly number[]): Range {
   return { min: Math.min(...values), max: Math.max(...values) };
 }
 
-function describeRuns(runs: RecordedRuns): string {
-  const outcomes = groupBy(runs, ([recovery]) => recovery).map((same) => {
-    const [[recovery]] = same;
+function describeRuns(runs: readonly RecordedRun[]): string {
+  const outcomes = groupBy(runs, ({ recovery }) => recovery).map((same) => {
+    const [{ recovery }] = same;
     if (recovery !== "alone") return recovery === "never" ? "writes did not resume" : "writes stopped until the repair";
-    const outage = findRange(same.map(([, seconds]) => seconds));
+    const outage = findRange(same.map(({ outageSeconds }) => outageSeconds));
     return outage.max < LEAST_OUTAGE_SECONDS
       ? "writes did not stop"
       : `writes stopped for ${formatRange(outage, formatOutage)} s`;
   });
-  const lost = findRange(runs.map(([, , writes]) => writes));
+  const lost = findRange(runs.map((run) => run.lost));
   return `${outcomes.join(" or ")}, and ${lost.max === 0 ? "none were" : `${formatRange(lost, formatCount)} ${lost.max === 1 ? "was" : "were"}`} lost`;
 }
 
-let configs: readonly (RunConfig | undefined)[] | undefined;
+/** Spells out what the drill assumes, so that it makes no difference whether the setup does. */
+function normalize(setup: ClusterSetup): RunConfig {
+  const config = configWithoutVectors(prepareSetup(setup));
+  return { ...config, cluster: { ...config.cluster, restartTime: restartTimeOf(config.cluster) } };
+}
 
-/** The recordings of this failure with exactly this setup, however it is spelled. */
-function findRecordings(setup: ClusterSetup, failure: FailureId): Readonly<typeof recordings> {
-  configs ??= recordings.map((recording) => {
+const configs = new Map<Recording, RunConfig | undefined>();
+/** The page asks again for every cell whenever a result arrives. */
+const matches = new WeakMap<ClusterSetup, readonly Recording[]>();
+
+function readConfig(recording: Recording): RunConfig | undefined {
+  if (!configs.has(recording)) {
     const checked = checkSetup(recording.setup);
-    return checked.ok ? configWithoutVectors(checked.value) : undefined;
-  });
-  const config = configWithoutVectors(setup);
-  return recordings.filter(({ failures }, at) => failure in failures && deepEqual(configs?.[at], config));
+    configs.set(recording, checked.ok ? normalize(checked.value) : undefined);
+  }
+  return configs.get(recording);
 }
 
-function listRuns(some: Readonly<typeof recordings>, failure: FailureId): RecordedRuns {
-  return some.flatMap(({ failures }) => runsSchema.parse(Reflect.get(failures, failure)));
+function findRecordings(setup: ClusterSetup): readonly Recording[] {
+  const [config, database] = [normalize(setup), presetOfSetup(setup)?.database];
+  // Compiling the setups of all databases would block the page.
+  const presets = PRESETS.filter((preset) => preset.database === database);
+  return recordings.filter(
+    (one) => presets.some(({ name }) => name === one.setup.cluster.preset) && deepEqual(readConfig(one), config),
+  );
 }
 
-function isLossMissed(runs: RecordedRuns, { lostWrites }: CellResult): boolean {
-  return lostWrites.max === 0 && runs.some(([, , lost]) => lost > 0);
+/** The real runs of this failure with exactly this setup, however it is spelled. */
+export function listRecordedRuns(setup: ClusterSetup, failure: FailureId): readonly RecordedRun[] {
+  const found = matches.get(setup) ?? findRecordings(setup);
+  matches.set(setup, found);
+  return found.flatMap(({ server, busyMachine, fixed, failures }) =>
+    runsSchema.parse(Reflect.get(failures, failure) ?? []).map(([recovery, outageSeconds, lost, searches]) => ({
+      server,
+      busyMachine,
+      isFixed: fixed?.includes(failure) ?? false,
+      recovery,
+      outageSeconds,
+      lost,
+      searches: searches && { recovery: searches[0], wrongSeconds: searches[1], unsearchable: searches[2] },
+    })),
+  );
 }
 
 /** One sentence for each version of the server that was recorded. */
-export function describeRecordedRuns(setup: ClusterSetup, result: CellResult): readonly string[] {
-  const { failure } = result.worst;
-  return groupBy(findRecordings(setup, failure), ({ server }) => server).map((same) => {
-    const runs = listRuns(same, failure);
-    const busy = listRuns(
-      same.filter(({ busyMachine }) => busyMachine),
-      failure,
-    ).length;
+export function describeRecordedRuns(setup: ClusterSetup, { worst, lostWrites }: CellResult): readonly string[] {
+  return groupBy(listRecordedRuns(setup, worst.failure), ({ server }) => server).map((runs) => {
+    const busy = runs.filter(({ busyMachine }) => busyMachine).length;
     const load = busy === 0 ? "" : `${busy < runs.length ? `, ${busy} of them` : ""} on a busy machine`;
-    const miss = isLossMissed(runs, result) ? " The simulation misses that loss." : "";
-    return `On real servers (${same[0].server}, ${plural(runs.length, "run")}${load}), ${describeRuns(runs)}.${miss}`;
+    const miss = lostWrites.max === 0 && runs.some(({ lost }) => lost > 0) ? " The simulation misses that loss." : "";
+    return `On real servers (${runs[0].server}, ${plural(runs.length, "run")}${load}), ${describeRuns(runs)}.${miss}`;
   });
 }

@@ -7,6 +7,7 @@ import { describeCell } from "./drillText.ts";
 import type { DrillCell, DrillColumn } from "./drillTypes.ts";
 import { FAILURE_IDS } from "./failures.ts";
 import { nameFailure } from "./failureTable.ts";
+import { isRealDamage, listRealFindings } from "./realFindings.ts";
 import { describeSearches, formatSearches, listSearchCounts } from "./searches/searchText.ts";
 import { listCellWarnings } from "./warnedResults.ts";
 
@@ -16,7 +17,7 @@ export interface Phrase {
   readonly isLoss?: boolean;
 }
 
-type Side = "Writes" | "Searches";
+export type Side = "Writes" | "Searches";
 
 export interface FailureRows {
   readonly title: string;
@@ -36,15 +37,26 @@ function listPhrases(side: Side, cell: DrillCell, column: DrillColumn): readonly
     ...(status === "partial" ? ["provisional"] : []),
     ...(warnings.length === 0 ? [] : [warnings.join(" ")]),
   ].map((text) => ({ text }));
+  const real = listRealFindings(column, id)
+    .filter((finding) => finding.side === side.toLowerCase())
+    .map((finding) => ({ text: finding.text, isLoss: isRealDamage(finding) }));
   if (side === "Searches")
-    return [{ text: formatSearches(result), isLoss: describeSearches(result).tone === "loss" }, ...remarks];
-  return [{ text: main }, ...[lost ?? [], gone ?? []].flat().map((text) => ({ text, isLoss: true })), ...remarks];
+    return [{ text: formatSearches(result), isLoss: describeSearches(result).tone === "loss" }, ...real, ...remarks];
+  return [
+    { text: main },
+    ...[lost ?? [], gone ?? []].flat().map((text) => ({ text, isLoss: true })),
+    ...real,
+    ...remarks,
+  ];
 }
 
-export function listFailureRows(columns: readonly DrillColumn[]): readonly FailureRows[] {
+export function listFailureRows(
+  columns: readonly DrillColumn[],
+  describe: typeof listPhrases = listPhrases,
+): readonly FailureRows[] {
   return FAILURE_IDS.map((id) => {
     const [writes = [], searches = []] = (["Writes", "Searches"] as const).map((side) =>
-      columns.map((column) => column.cells.flatMap((cell) => (cell.id === id ? listPhrases(side, cell, column) : []))),
+      columns.map((column) => column.cells.flatMap((cell) => (cell.id === id ? describe(side, cell, column) : []))),
     );
     return {
       title: nameFailure(id, ...columns).title,

@@ -6,6 +6,7 @@ export type SearchFinding =
   | "staysWrong"
   | "neverResumes"
   | "neverAgrees"
+  | "wrongUntilRepair"
   | "failsUntilRepair"
   | "wrong"
   | "fails"
@@ -27,8 +28,11 @@ export const GRADES = {
   /** Its warning is always shown, so it need not displace what the run itself found. */
   realDiffer: 1.5,
   temporary: 2,
+  isolatedUntilRepair: 2.5,
   mostMissing: 3,
   untilRepair: 4,
+  /** Worse than an outage of the same length, because no error reveals it. */
+  wrongUntilRepair: 4.5,
   neverAgrees: 5,
   neverResumes: 6,
   staysWrong: 7,
@@ -49,12 +53,13 @@ type Figures = Omit<CellSearches, "worst">;
 export function toRanges({
   outageSeconds,
   wrongSeconds,
+  wrongUntilRepair,
   agreementSeconds,
   onlyRealDiffer = false,
   recovery,
   onlyIsolated,
   worstAnswer: { missing, expected },
-}: SearchVerdict): Figures {
+}: SearchVerdict & Pick<Figures, "wrongUntilRepair">): Figures {
   const toRange = (value: number | null): Figures["wrongSeconds"] => {
     const max = value ?? Number.POSITIVE_INFINITY;
     return { min: max, max };
@@ -62,6 +67,7 @@ export function toRanges({
   return {
     outageSeconds: toRange(recovery === "never" ? null : outageSeconds),
     wrongSeconds: toRange(wrongSeconds),
+    wrongUntilRepair,
     agreementSeconds: toRange(agreementSeconds),
     onlyRealDiffer,
     recovery,
@@ -70,10 +76,17 @@ export function toRanges({
   };
 }
 
+function gradeWrongAnswers(untilRepair: Figures["wrongUntilRepair"], missingShare: number): number {
+  if (untilRepair === "any") return GRADES.wrongUntilRepair;
+  if (missingShare > MOST_MISSING_SHARE) return GRADES.mostMissing;
+  return untilRepair === "isolated" ? GRADES.isolatedUntilRepair : GRADES.temporary;
+}
+
 /** At most one finding for each figure, the worst first. */
 export function listFindings({
   outageSeconds,
   wrongSeconds,
+  wrongUntilRepair,
   agreementSeconds,
   onlyRealDiffer,
   recovery,
@@ -94,8 +107,8 @@ export function listFindings({
     ...rank(
       wrongSeconds.max,
       "staysWrong",
-      "wrong",
-      missingShare > MOST_MISSING_SHARE ? GRADES.mostMissing : GRADES.temporary,
+      wrongUntilRepair ? "wrongUntilRepair" : "wrong",
+      gradeWrongAnswers(wrongUntilRepair, missingShare),
     ),
     ...(recovery === "afterRepair"
       ? rank(outageSeconds.max, "neverResumes", "failsUntilRepair", GRADES.untilRepair)

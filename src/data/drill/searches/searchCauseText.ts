@@ -29,8 +29,11 @@ const OUTAGE_REASONS: Readonly<Record<SearchOutageCause, (config: RunConfig) => 
     clause: `the clients could reach no working leader, and ${onlyLeaderAnswers(cluster.readPolicy) ? "only the leader answers their searches" : "their searches depend on one"}`,
     options: ["cluster.readPolicy"],
   }),
-  tooFewReplicas: ({ shards }) => ({
-    clause: `the clients could not reach enough running replicas${shards ? " of some shard" : ""} to answer a search`,
+  tooFewReplicas: ({ cluster, shards }) => ({
+    clause:
+      cluster.replicaCount === 1
+        ? `the only copy of ${shards ? "some shard" : "the data"} was unavailable, so nothing could answer for it`
+        : `the clients could not reach enough running replicas${shards ? " of some shard" : ""} to answer a search`,
     options: ["cluster.replicas"],
   }),
   noneInSync: () => ({ clause: "the remaining replicas were not in sync, so they refused searches" }),

@@ -6,8 +6,8 @@ import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { SearchRecord } from "../../../model/protocol/search/searchRecords.ts";
 import type { SimulatedRecords } from "../../../model/report/searchMeter.ts";
-import type { SimulatedProbe } from "../../../model/report/shardProber.ts";
 import { servesOthers } from "./memberSpans.ts";
+import { explainGap, isReached } from "./searchGaps.ts";
 import { listWorstFailures } from "./searchOutage.ts";
 import type {
   SearchCauses,
@@ -20,20 +20,11 @@ import type {
 } from "./searchTypes.ts";
 import { pickLargest } from "./wrongAnswers.ts";
 
-interface JudgedRun {
+export interface JudgedRun {
   readonly cluster: ClusterConfig;
   readonly records: SimulatedRecords;
   readonly conditions: SearchConditions;
   readonly verdict: SearchVerdict;
-}
-
-/** Why none of the replicas that a client reaches would answer. */
-function explainGap(cluster: ClusterConfig, reached: readonly SimulatedProbe[]): SearchOutageCause {
-  const running = reached.filter(({ state }) => state === "notAnswering");
-  const { readPolicy, readQuorum } = cluster;
-  if (!hasLeader(cluster) || running.length < (readPolicy === "quorum" ? readQuorum : 1)) return "tooFewReplicas";
-  const needsLeader = onlyLeaderAnswers(readPolicy) || readPolicy === "quorum" || readPolicy === "bounded";
-  return needsLeader ? "noLeader" : "noneInSync";
 }
 
 function explainFailure(
@@ -44,11 +35,9 @@ function explainFailure(
   const end = Math.min(endedAt, startedAt + conditions.clientTimeout, Math.max(startedAt, conditions.repairAt));
   const middle = (startedAt + end) / 2;
   const shards = records.probes.find(({ at }) => at >= middle - records.probeInterval / 2)?.shards ?? [];
-  const isReached = ({ cutOffFrom, state }: SimulatedProbe): boolean =>
-    !cutOffFrom.includes(client) && state !== "down" && state !== "frozen";
-  const gap = shards.find(({ replicas }) => !replicas.some((one) => isReached(one) && one.state === "answered"));
-  if (gap !== undefined) return explainGap(cluster, gap.replicas.filter(isReached));
-  if (shards.every(({ replicas }) => replicas.every(isReached))) return "slowAnswers";
+  const gap = explainGap(cluster, shards, client);
+  if (gap !== undefined) return gap;
+  if (shards.every(({ replicas }) => replicas.every((one) => isReached(one, client)))) return "slowAnswers";
   const isSticky = cluster.controller?.client === "sticky" && onlyLeaderAnswers(cluster.readPolicy);
   return isSticky ? "stuckConnection" : "silentReplica";
 }

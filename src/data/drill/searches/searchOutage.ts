@@ -12,7 +12,10 @@ const MIN_STOPPED_SEARCHES = 3;
 
 type Searches = readonly SearchRecord[];
 
-function hasFailed({ isComplete, startedAt, endedAt }: SearchRecord, { clientTimeout }: SearchConditions): boolean {
+export function hasFailed(
+  { isComplete, startedAt, endedAt }: SearchRecord,
+  { clientTimeout }: SearchConditions,
+): boolean {
   return !isComplete || endedAt - startedAt > clientTimeout;
 }
 

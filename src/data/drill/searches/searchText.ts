@@ -26,6 +26,7 @@ export interface FindingText {
 }
 
 const ISOLATED_ONLY = "isolated clients only";
+const ISOLATED_FIRST = "isolated clients, then all";
 
 function formatNumber(seconds: number): string {
   return seconds < 100 ? String(Number(seconds.toFixed(1))) : formatCount(Math.round(seconds));
@@ -49,6 +50,8 @@ function describeFinding(finding: SearchFinding, { searches }: CellResult): stri
       return "May never agree";
     case "failsUntilRepair":
       return `Fail ${FAILURES[searches.worst.failure].untilRepair.toLowerCase()}`;
+    case "wrongUntilRepair":
+      return `Wrong ${FAILURES[searches.worst.failure].untilRepair.toLowerCase()}`;
     case "wrong":
       return `Wrong for ${formatSearchSeconds(wrongSeconds)}`;
     case "fails":
@@ -59,10 +62,11 @@ function describeFinding(finding: SearchFinding, { searches }: CellResult): stri
 }
 
 function qualifyFinding(finding: SearchFinding, result: CellResult): string | undefined {
-  const { onlyIsolated, missingShare } = result.searches;
+  const { onlyIsolated, missingShare, wrongUntilRepair } = result.searches;
   if (finding === "fails" && areSearchesOnlyLate(result)) return "answered late";
-  if (finding !== "staysWrong" && finding !== "wrong") return undefined;
+  if (finding !== "staysWrong" && finding !== "wrong" && finding !== "wrongUntilRepair") return undefined;
   if (onlyIsolated) return ISOLATED_ONLY;
+  if (finding === "wrongUntilRepair" && wrongUntilRepair === "isolated") return ISOLATED_FIRST;
   return missingShare > MOST_MISSING_SHARE ? `${Math.floor(100 * missingShare)}% missing` : undefined;
 }
 
@@ -110,12 +114,18 @@ function describeOutage({ searches: { outageSeconds, recovery, worst } }: CellRe
 }
 
 function describeWrongAnswers({
-  searches: { wrongSeconds, onlyIsolated, worst },
+  searches: { wrongSeconds, wrongUntilRepair, onlyIsolated, worst },
 }: CellResult): Omit<FindingText, "label"> {
   if (wrongSeconds.max === 0) return { value: "No", tone: "ok" };
   const remark = onlyIsolated ? `for ${ISOLATED_ONLY}` : "without any error";
-  if (Number.isFinite(wrongSeconds.max))
-    return { value: `For ${formatSearchSeconds(wrongSeconds)}`, remark, tone: "outage" };
+  if (Number.isFinite(wrongSeconds.max)) {
+    const time = formatSearchSeconds(wrongSeconds);
+    return {
+      value: wrongUntilRepair ? `As long as the fault lasts (${time} in all)` : `For ${time}`,
+      remark,
+      tone: "outage",
+    };
+  }
   const { spans, faultAt, endsAt } = worst.searches;
   const since = spans.reduce(
     (first, { state, from, to }) => (state === "wrong" && to === null ? earlier(first, from) : first),
@@ -176,6 +186,7 @@ export function listSearchClauses({
   outageSeconds,
   recovery,
   wrongSeconds,
+  wrongUntilRepair,
   agreementSeconds,
   onlyRealDiffer,
   onlyIsolated,
@@ -190,7 +201,9 @@ export function listSearchClauses({
     outageSeconds === 0 ? "no search fails" : `searches fail ${ending}`,
     ...(wrongSeconds === 0
       ? []
-      : [`${whose} ${wrongSeconds === null ? "stay wrong" : `are wrong for ${formatNumber(wrongSeconds)} s`}`]),
+      : [
+          `${whose} ${wrongSeconds === null ? "stay wrong" : `are wrong for ${wrongUntilRepair ? "as long as the fault lasts" : `${formatNumber(wrongSeconds)} s`}`}`,
+        ]),
     ...(agreementSeconds === null && wrongSeconds !== null && !onlyRealDiffer
       ? ["the replicas never agree again"]
       : []),

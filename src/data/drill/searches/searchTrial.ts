@@ -1,7 +1,7 @@
 /** Probes a scripted run from its fault on, and continues the run until its searches can be judged. */
 
 import { clientIds, nameOf } from "../../../base/ids.ts";
-import { after, later, type Micros, micros, seconds } from "../../../base/units.ts";
+import { after, later, type Micros, micros, seconds, toSeconds } from "../../../base/units.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Probe } from "../../../model/protocol/search/searchRecords.ts";
 import { SearchMeter } from "../../../model/report/searchMeter.ts";
@@ -10,9 +10,11 @@ import type { FailureTrial, TrialSearches } from "../drillTypes.ts";
 import type { ScriptedRun } from "../scriptedRun.ts";
 import { findShortestStretch, judgeSearches } from "./judgeSearches.ts";
 import { findSearchCauses } from "./searchCauses.ts";
+import { findHiddenOutage, type HiddenOutage } from "./searchGaps.ts";
 import { areSearchesFailing } from "./searchOutage.ts";
-import type { SearchConditions } from "./searchTypes.ts";
+import type { SearchConditions, SearchVerdict } from "./searchTypes.ts";
 import { doReplicasDiffer, listWrongAnswers } from "./wrongAnswers.ts";
+import { findWrongUntilRepair } from "./wrongUntilRepair.ts";
 
 function countAnswers({ shards }: Probe): readonly number[] {
   return shards.map(({ replicas }) => replicas.filter(({ state }) => state === "answered").length);
@@ -77,8 +79,33 @@ export class SearchTrial {
     const all = this.#meter.read();
     const records = { ...all, searches: all.searches.slice(0, this.#countedSearches) };
     const verdict = judgeSearches(records, conditions);
-    const causes = findSearchCauses({ cluster, records, conditions, verdict });
-    return { ...verdict, causes, faultAt: this.#faultAt, repairAt: conditions.repairAt, endsAt: this.#script.now };
+    const run = { cluster, records, conditions, verdict };
+    const causes = findSearchCauses(run);
+    const wrongUntilRepair = findWrongUntilRepair(run);
+    const hidden = findHiddenOutage(cluster, all, conditions) ?? this.#findUnprobedRestart(verdict);
+    return {
+      ...verdict,
+      causes,
+      ...(hidden &&
+        hidden.seconds > verdict.outageSeconds &&
+        verdict.recovery === "alone" && {
+          outageSeconds: hidden.seconds,
+          isOutageProbed: true,
+          causes: { ...causes, outage: hidden.cause },
+        }),
+      ...(wrongUntilRepair && { wrongUntilRepair }),
+      faultAt: this.#faultAt,
+      repairAt: conditions.repairAt,
+      endsAt: this.#script.now,
+    };
+  }
+
+  /** The restart of an only copy is an outage even if it fits between two probes. */
+  #findUnprobedRestart({ spans }: SearchVerdict): HiddenOutage | undefined {
+    const { cluster } = this.#script.config;
+    if (cluster.replicaCount > 1 || countRestarts(this.#script) === 0 || spans.some(({ state }) => state === "down"))
+      return undefined;
+    return { seconds: toSeconds(PROBE_INTERVAL), cause: "tooFewReplicas" };
   }
 
   #awaitOutcome(conditions: SearchConditions): void {

@@ -4,6 +4,9 @@ import type { Micros } from "../../../base/units.ts";
 /** When requests resumed: during the fault, only after its repair, or not before the run ended. */
 export type Recovery = "alone" | "afterRepair" | "never";
 
+/** Who gets wrong answers: any client, or only those that the fault isolates. */
+export type MisledClients = "any" | "isolated";
+
 export type Flaw = "missing" | "deleted" | "outdated";
 
 /** The wrong items of a search for everything, and the number of items that a right answer has. */

@@ -3,15 +3,36 @@
 import { areSearchesWorse } from "../cellResult.ts";
 import type { CellResult, Range } from "../drillTypes.ts";
 import { formatSearchSeconds } from "../searches/searchText.ts";
-import { gradeDamage, isOnlyRealDamage, losesLateAnswers } from "./compareSearches.ts";
+import { losesLateAnswers, measureMisledShare } from "./compareSearches.ts";
 import { type Aspect, isSearchAspect, type SearchAspect } from "./differences.ts";
+import { findDamage, isOnlyRealDamage, rankDamage } from "./lastingDamage.ts";
 
 function formatInstead(after: Range, before?: Range): string {
   return `${formatSearchSeconds(after)}${before?.max ? ` instead of ${formatSearchSeconds(before)}` : ""}`;
 }
 
+function describeWrongTime({ searches }: CellResult, before?: CellResult): string {
+  const time = formatInstead(searches.wrongSeconds, before?.searches.wrongSeconds);
+  if (searches.wrongUntilRepair)
+    return `until the fault ends${before?.searches.wrongUntilRepair ? ` (${time} in all)` : ""}`;
+  return before?.searches.wrongUntilRepair
+    ? `for ${formatSearchSeconds(searches.wrongSeconds)} instead of until the fault ends`
+    : `for ${time}`;
+}
+
 function nameAnswers({ searches }: CellResult): string {
-  return searches.onlyIsolated ? "Isolated clients’ answers" : "Answers";
+  return searches.onlyIsolated || searches.wrongUntilRepair === "isolated" ? "Isolated clients’ answers" : "Answers";
+}
+
+const WHOLE_FAULT = "as long as the fault lasts";
+
+function describeMisledClients(before: CellResult | undefined, after: CellResult): string {
+  const { wrongSeconds, wrongUntilRepair } = after.searches;
+  if (wrongSeconds.max === 0) return "Answers stay correct";
+  if (wrongUntilRepair === undefined)
+    return `Wrong answers end by themselves after ${formatSearchSeconds(wrongSeconds)}`;
+  const whose = before?.searches.wrongUntilRepair === "any" ? "Only isolated clients’ answers" : nameAnswers(after);
+  return `${whose} are wrong for ${WHOLE_FAULT}`;
 }
 
 function describeDamage(before: CellResult | undefined, after: CellResult): string {
@@ -22,6 +43,7 @@ function describeDamage(before: CellResult | undefined, after: CellResult): stri
     return Number.isFinite(agreementSeconds.max) ? "The replicas agree again" : "The replicas never agree again";
   }
   const luck = worst.searches.causes.ending === "antiEntropy" ? ", depending on the repair timer" : "";
+  if (after.searches.wrongUntilRepair) return `Wrong answers end, but only after the fault does${luck}`;
   return wrongSeconds.max === 0
     ? "Answers stay correct"
     : `Wrong answers end after ${formatSearchSeconds(wrongSeconds)}${luck}`;
@@ -46,9 +68,11 @@ export function describeSearchEffect(aspect: SearchAspect, before: CellResult | 
       return aspect === "searchRecovery"
         ? `Searches resume by themselves after ${formatSearchSeconds(outageSeconds)}`
         : `Searches fail for ${formatInstead(outageSeconds, before?.searches.outageSeconds)}`;
+    case "wrongUntilRepair":
+      return describeMisledClients(before, after);
     case "wrongAnswers":
       if (wrongSeconds.max === 0) return "Answers stay correct";
-      return `${nameAnswers(after)} are wrong for ${formatInstead(wrongSeconds, before?.searches.wrongSeconds)}`;
+      return `${nameAnswers(after)} are wrong ${describeWrongTime(after, before)}`;
     case "agreement":
       if (agreementSeconds.max === 0) return "The replicas agree as soon as the fault ends";
       return `The replicas disagree for ${formatInstead(agreementSeconds, before?.searches.agreementSeconds)} after the fault`;
@@ -63,11 +87,16 @@ export function describeRemainingHarm(
 ): readonly string[] {
   const { recovery, outageSeconds, wrongSeconds } = after.searches;
   const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
-  const isDamaged = gradeDamage(after) > 0 && !isOnlyRealDamage(after);
-  if (isDamaged && gradeDamage(before) >= gradeDamage(after))
+  const isDamaged = findDamage(after) !== "none" && !isOnlyRealDamage(after);
+  if (isDamaged && rankDamage(before) >= rankDamage(after))
     return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers stay wrong, as before."];
-  if (isOpen("damage", "wrongAnswers") && !isDamaged && wrongSeconds.max > 0 && before?.searches.wrongSeconds.max)
-    return [`${nameAnswers(after)} are still wrong for ${formatSearchSeconds(wrongSeconds)}.`];
+  if (
+    isOpen("damage", "wrongUntilRepair", "wrongAnswers") &&
+    !isDamaged &&
+    wrongSeconds.max > 0 &&
+    before?.searches.wrongSeconds.max
+  )
+    return [`${nameAnswers(after)} are still wrong ${describeWrongTime(after)}.`];
   // Beside a write outage of the same length, failed searches are no news.
   const isNews = mentioned.some(isSearchAspect) || areSearchesWorse(after);
   if (isNews && isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
@@ -78,7 +107,8 @@ export function describeRemainingHarm(
 /** The figure by which the failures with the same harm are ordered. */
 export function measureSearchHarm(aspect: SearchAspect, result: CellResult): number {
   const { outageSeconds, wrongSeconds, agreementSeconds } = result.searches;
-  if (aspect === "damage") return gradeDamage(result);
+  if (aspect === "damage") return rankDamage(result);
+  if (aspect === "wrongUntilRepair") return measureMisledShare(result);
   if (aspect === "wrongAnswers") return wrongSeconds.max;
   return aspect === "agreement" ? agreementSeconds.max : outageSeconds.max;
 }

@@ -14,8 +14,9 @@ import type { FailureId } from "../failures.ts";
 import { FAILURES, nameFailure } from "../failureTable.ts";
 import { listCellWarnings } from "../warnedResults.ts";
 import { compareCells, findResult } from "./compareCells.ts";
-import { type Aspect, isSearchAspect, SEARCH_ASPECTS } from "./differences.ts";
+import { type Aspect, CORRECTNESS_ASPECTS, isSearchAspect, SEARCH_ASPECTS } from "./differences.ts";
 import { listGains } from "./rankSuggestions.ts";
+import { describeRealEvidence } from "./realEvidence.ts";
 import { describeRemainingHarm, describeSearchEffect, measureSearchHarm } from "./searchEffectText.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
@@ -29,7 +30,7 @@ export function formatChange({ title, detail }: Change): string {
 }
 
 /** The arguments of `--set` that make the change. */
-export function listSetArguments({ settings }: Change): readonly string[] {
+export function listSetArguments({ settings }: Pick<Change, "settings">): readonly string[] {
   return settings.map(({ key, value }) => `${key}=${formatSweptValue(value)}`);
 }
 
@@ -125,7 +126,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const isDoubtful =
     gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
   const mayStayWrong =
-    gains.some((aspect) => aspect === "damage" || aspect === "wrongAnswers" || aspect === "agreement") &&
+    CORRECTNESS_ASPECTS.some((aspect) => gains.includes(aspect)) &&
     listCellWarnings(own, failure).some(({ error }) => error === "answers");
   const atOriginal = findResult(judged, failure);
   const dependsOnLength =
@@ -139,6 +140,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
         ]
       : []),
     ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
+    ...describeRealEvidence(suggestion, failure),
     ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(mayStayWrong ? ["Real searches may still be wrong."] : []),
     ...(isSameOutage

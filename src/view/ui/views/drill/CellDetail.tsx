@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
 import type { CellResult, DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
+import { describeRealFinding, isRealDamage, listRealFindings } from "../../../../data/drill/realFindings.ts";
 import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
@@ -41,6 +42,11 @@ function Sides({ text, ...props }: ResultProps & { readonly text: CellText }): R
   return (
     <>
       {explain(leading)}
+      {listRealFindings(column, result.worst.failure).map((finding) => (
+        <p key={finding.text} className={isRealDamage(finding) ? "small strong lost" : "small strong"}>
+          {describeRealFinding(finding)}
+        </p>
+      ))}
       {text.warnings?.map((warning) => (
         <p key={warning} className="small warning">
           {warning}

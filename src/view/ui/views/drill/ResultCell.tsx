@@ -1,10 +1,11 @@
 /** One failure's figures for one cluster. A cell with a result is a button that shows its details. */
 
 import { ChevronRight } from "lucide-react";
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
+import { isRealDamage, listRealFindings, type RealFinding } from "../../../../data/drill/realFindings.ts";
 import { describeSearches, type SearchTone } from "../../../../data/drill/searches/searchText.ts";
 import { DETAIL_ID } from "./cellSelection.ts";
 
@@ -30,7 +31,25 @@ function Finding({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly text: CellText }): ReactNode {
+interface RealProps {
+  readonly real: readonly RealFinding[];
+}
+
+function RealFigures({ real }: RealProps): ReactNode {
+  return real.map((finding) => (
+    <Fragment key={finding.kind}>
+      {" "}
+      <span className={isRealDamage(finding) ? "small strong lost" : "small ink"}>
+        <Finding text={finding.text} />
+      </span>
+    </Fragment>
+  ));
+}
+
+function WriteFigures({
+  text: { main, lost, gone, tone, brief },
+  real,
+}: RealProps & { readonly text: CellText }): ReactNode {
   const notes = brief?.notes ?? [];
   return (
     <span className="drill-figures">
@@ -41,11 +60,12 @@ function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly te
       {lost === undefined ? null : <span className="strong lost">{lost}</span>}{" "}
       {gone === undefined ? null : <span className="small strong lost">{gone}</span>}{" "}
       {notes.length === 0 ? null : <span className="small faint">{notes.join(" · ")}</span>}
+      <RealFigures real={real} />
     </span>
   );
 }
 
-function SearchFigures({ result }: { readonly result: CellResult }): ReactNode {
+function SearchFigures({ result, real }: RealProps & { readonly result: CellResult }): ReactNode {
   const { main, tone, note } = describeSearches(result);
   return (
     <span className="drill-figures">
@@ -56,6 +76,7 @@ function SearchFigures({ result }: { readonly result: CellResult }): ReactNode {
         </span>
       </span>{" "}
       {note === undefined ? null : <span className="small faint">{note}</span>}
+      <RealFigures real={real} />
     </span>
   );
 }
@@ -64,6 +85,7 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
   const text = describeCell(cell, column);
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{text.main}</td>;
   const warnings = text.brief?.warnings ?? [];
+  const real = listRealFindings(column, cell.id);
   // The button exists before its result, so that it keeps the focus when a new column fills in.
   return (
     <td>
@@ -83,7 +105,8 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
           <span className="faint">{isRunning ? "Waiting…" : "Not run"}</span>
         ) : (
           <>
-            <WriteFigures text={text} /> <SearchFigures result={cell.result} />{" "}
+            <WriteFigures text={text} real={real.filter(({ side }) => side === "writes")} />{" "}
+            <SearchFigures result={cell.result} real={real.filter(({ side }) => side === "searches")} />{" "}
             {warnings.length === 0 ? null : <span className="whole-row small warning">{warnings.join(" · ")}</span>}{" "}
             {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
           </>

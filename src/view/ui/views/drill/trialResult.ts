@@ -97,6 +97,7 @@ const SEARCH_HEADLINES: Readonly<Record<SearchFinding, (length: string) => strin
   neverResumes: () => "Searches did not resume.",
   neverAgrees: () => "The replicas still disagree.",
   failsUntilRepair: () => "Searches failed until the fault ended.",
+  wrongUntilRepair: () => "Answers were wrong until the fault ended.",
   wrong: (length) => `Answers were wrong for ${length}.`,
   fails: (length) => `Searches failed for ${length}.`,
   differs: (length) => `The replicas took ${length} to agree.`,
