@@ -11,7 +11,8 @@ import { mayDropAllFollowers } from "../model/protocol/replication/quorumRules.t
  * An event that endangers acknowledged writes. In a "failover" the leader stops and is replaced, in an "isolation" it is
  * replaced while it runs on alone, and in a "handover" it resigns.
  */
-export type Hazard = "failover" | "isolation" | "handover" | "restart" | "diskLoss";
+export type Hazard = (typeof HAZARDS)[number];
+export const HAZARDS = ["failover", "isolation", "handover", "restart", "diskLoss"] as const;
 
 /** This guarantee does not depend on the network. */
 function guaranteesWrites(cluster: ClusterConfig): boolean {

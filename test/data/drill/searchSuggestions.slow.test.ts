@@ -19,7 +19,7 @@ it("suggests another readPreference for MongoDB, with stale answers as its price
   expect(texts).toContainEqual({
     set: "readPreference=nearest",
     gain: expect.stringMatching(/^No search fails\. Writes still stop/),
-    price: expect.stringMatching(/stale answers.* are wrong for [\d.]+ s if the leader is isolated/),
+    price: expect.stringMatching(/stale answers.* are wrong until the fault ends if the leader is isolated/),
   });
 });
 
@@ -52,4 +52,12 @@ it("offers a value that is only approximated if there is no exact one, and says 
     "leader-crash",
   );
   expect(texts.find(({ set }) => set === "role=slave")?.price).toContain("the simulation lets any replica answer");
+});
+
+it("first suggests repairs for Cassandra's lasting wrong answers, without promising their time", async () => {
+  const { texts } = await suggest({ cluster: { preset: "cassandra" } }, "follower-then-leader");
+  expect(texts[0]).toMatchObject({
+    gain: expect.stringMatching(/^Wrong answers end/),
+    price: expect.stringContaining("until yours has finished"),
+  });
 });

@@ -8,7 +8,7 @@ import { runColumn } from "../../../src/data/drill/runDrill.ts";
 import { compareCells, findResult, isBadCell } from "../../../src/data/drill/suggestions/compareCells.ts";
 import { tryChange } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../../src/data/drill/suggestions/listChanges.ts";
-import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
+import { describeGain, describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
 import { rememberingRunner } from "../../support/suggestions.ts";
 import { NO_REPAIR } from "./searchSuggestionsHelpers.ts";
 
@@ -33,7 +33,7 @@ it("judges a longer refresh interval with the original grace", async () => {
   const { judged } = await tryChange(original, change, "leader-crash", 1, rememberingRunner);
   expect(findResult(judged, "leader-crash")?.worst.searches.graceSeconds).toBe(2);
   expect(compareCells(await runCell({}, "leader-crash"), judged, "leader-crash")).toContainEqual({
-    aspect: "wrongAnswers",
+    aspect: "wrongUntilRepair",
     gain: -1,
   });
 });
@@ -71,6 +71,23 @@ describe("with scripted figures", async () => {
 
   it("replicas that only move clients away from a silent one are no gain", () => {
     expect(compare(script(failFor(9)), script(failFor(0), { replicas: 5 }))).toEqual([]);
+  });
+
+  it("wrong answers that last as long as the fault are worse than any that end, and have no length", () => {
+    const untilRepair = (seconds: number, wrongUntilRepair: CellSearches["wrongUntilRepair"] = "any") =>
+      script({ wrongSeconds: exactly(seconds), wrongUntilRepair });
+    const ending = script({ wrongSeconds: exactly(90), wrongUntilRepair: undefined });
+    const change = { ...present(listChanges(ending)[0], "a change"), cost: undefined };
+    const suggest = (original: DrillColumn, own: DrillColumn) => ({ change, original, judged: own, own, stalls: [] });
+    expect(compare(untilRepair(9), untilRepair(90))).toEqual([]);
+    expect(compare(untilRepair(9), ending)).toEqual([1, -1]);
+    expect(describeGain(suggest(untilRepair(9), ending), failure)[0]).toBe(
+      "Wrong answers end by themselves after 90 s.",
+    );
+    expect(describeGain(suggest(untilRepair(9), untilRepair(9, "isolated")), failure)[0]).toMatch(/^Only isolated/);
+    expect(describePrice(suggest(ending, untilRepair(9)))).toEqual([
+      "Answers are wrong until the fault ends if a replica freezes.",
+    ]);
   });
 
   it("a price names permanent damage, but not the wrong answers that only a longer fault adds", () => {

@@ -140,10 +140,10 @@ describe("the gain and the price", () => {
   it.runIf(isLongSuite)("lead two Patroni machines with etcd to a setup that survives a dead machine", async () => {
     const two: ClusterSetup = { cluster: { preset: "patroni", controller: { members: "shared" } } };
     const first = await suggest(two, "disk-loss");
-    // A third machine makes a failover possible, and with it a loss in an isolation, so it ranks last.
+    // A third machine alone makes a failover possible, and with it a loss in an isolation, so it ranks last.
     expect(first.texts).toMatchObject([
+      { set: "cluster.replicas=3 synchronous_mode=true" },
       { set: "target_session_attrs=any" },
-      { set: "synchronous_mode=true" },
       { set: "cluster.replicas=3", price: expect.stringMatching(/one more machine.*lost if the leader is isolated/) },
     ]);
     const second = await suggest(present(first.search.suggestions[2], "a suggestion").change.plan.setup, "disk-loss");
@@ -156,8 +156,8 @@ describe("the gain and the price", () => {
     const { texts } = await suggest({ cluster: { preset: "patroni" } }, "follower-then-leader");
     const gainOf = (set: string) => texts.find((one) => one.set === set)?.gain;
     expect(gainOf("cluster.replicas=3")).toMatch(/^No writes are lost in these runs, but that is not guaranteed\./);
-    expect(gainOf("synchronous_mode=true")).toBe(
-      "No writes are lost. However, writes stop until the repair and searches fail until the repair.",
+    expect(gainOf("maximum_lag_on_failover=65536")).toMatch(
+      /^Lost writes fall .* However, writes stop until the repair and searches fail until the repair\.$/,
     );
     const frozen = await suggest({ cluster: { preset: "patroni" } }, "leader-pause");
     expect(frozen.texts.find(({ set }) => set === "synchronous_mode=true")?.gain).toContain(

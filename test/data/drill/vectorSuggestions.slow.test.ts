@@ -79,3 +79,17 @@ it("does not trade Qdrant's safety for the absence of a warning", async () => {
   const setup: ClusterSetup = { cluster: { preset: "qdrant", replicas: 3, settings: { write_consistency_factor: 2 } } };
   expect(await listLevelGains(setup, "1", "follower-then-leader")).toEqual([]);
 });
+
+it.each<[ClusterSetup["cluster"], FailureId, string]>([
+  [
+    { preset: "qdrant", settings: { replication_factor: 1 } },
+    "disk-loss",
+    "replication_factor=3 write_consistency_factor=2",
+  ],
+  [{ preset: "patroni" }, "follower-then-leader", "cluster.replicas=3 synchronous_mode=true"],
+  [{ preset: "etcd" }, "follower-then-leader", "cluster.replicas=5"],
+  [{ preset: "weaviate", settings: { factor: 1 } }, "disk-loss", "factor=3"],
+  [{ preset: "cassandra", settings: { replication_factor: 2 } }, "leader-crash", "replication_factor=3"],
+])("first suggests more copies with safe writes for %j", async (cluster, failure, set) => {
+  expect((await suggest({ cluster }, failure)).texts[0]?.set).toBe(set);
+});

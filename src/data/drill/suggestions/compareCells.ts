@@ -27,7 +27,7 @@ const SHORT_OUTAGE = { seconds: 0.2, share: 0.33 };
 /** All cells are compared again whenever a result arrives. */
 const configs = new WeakMap<ClusterSetup, RunConfig>();
 
-function readConfig({ tested }: DrillColumn): RunConfig {
+export function readConfig({ tested }: DrillColumn): RunConfig {
   const config = configs.get(tested) ?? configOfSetup(tested);
   configs.set(tested, config);
   return config;

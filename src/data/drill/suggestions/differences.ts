@@ -1,14 +1,32 @@
-/** The respects in which a change can do better or worse, and how much each of them counts. */
-import { groupBy } from "../../../base/groupBy.ts";
+/** The respects in which a change can do better or worse. */
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import type { CellResult } from "../drillTypes.ts";
 import type { Recovery } from "../searches/searchTypes.ts";
 
 export const WRITE_ASPECTS = ["loss", "guarantee", "recovery", "outage", "latency", "completion"] as const;
 /** "damage" means that answers stay wrong, or that the replicas never agree. */
-export const SEARCH_ASPECTS = ["damage", "searchRecovery", "searchOutage", "wrongAnswers", "agreement"] as const;
+export const SEARCH_ASPECTS = [
+  "damage",
+  "searchRecovery",
+  "searchOutage",
+  "wrongUntilRepair",
+  "wrongAnswers",
+  "agreement",
+] as const;
 
 export type WriteAspect = (typeof WRITE_ASPECTS)[number];
 export type SearchAspect = (typeof SEARCH_ASPECTS)[number];
 export type Aspect = WriteAspect | SearchAspect;
+
+export const CORRECTNESS_ASPECTS: readonly SearchAspect[] = ["damage", "wrongUntilRepair", "wrongAnswers", "agreement"];
+
+export interface CellPair {
+  /** Undefined if the failure does not apply to the original cluster. */
+  readonly before: CellResult | undefined;
+  readonly after: CellResult;
+  readonly original: RunConfig;
+  readonly changed: RunConfig;
+}
 
 export interface Difference {
   readonly aspect: Aspect;
@@ -25,20 +43,8 @@ export const NOTABLE_WRITES = 3;
 
 const BEST_RECOVERY_FIRST: readonly Recovery[] = ["alone", "afterRepair", "never"];
 
-/** How much each aspect counts when changes are ranked. A change is suggested only for the aspects that count. */
-const WEIGHTS: Readonly<Record<Aspect, number>> = {
-  loss: 4,
-  guarantee: 1,
-  recovery: 3,
-  outage: 2,
-  latency: 0,
-  completion: 0,
-  damage: 4,
-  searchRecovery: 3,
-  searchOutage: 2,
-  wrongAnswers: 2,
-  agreement: 2,
-};
+/** These can be a price, but are no reason to suggest a change. */
+const PRICES_ONLY: readonly Aspect[] = ["latency", "completion"];
 
 export function isSearchAspect(aspect: Aspect): aspect is SearchAspect {
   return SEARCH_ASPECTS.some((one) => one === aspect);
@@ -59,19 +65,5 @@ export function confirmGain([first = 0, ...others]: readonly number[]): number {
 }
 
 export function isGain({ aspect, gain }: Difference): boolean {
-  return gain > 0 && WEIGHTS[aspect] > 0;
-}
-
-/** One event, such as a missing leader, often hits writes and searches alike. */
-const COUNTERPARTS: Readonly<Partial<Record<Aspect, Aspect>>> = { searchRecovery: "recovery", searchOutage: "outage" };
-
-/** Helping both beats helping one, but two full counts of one outage would outweigh a loss. */
-const SECOND_GAIN_SHARE = 0.25;
-
-export function scoreDifferences(differences: readonly Difference[]): number {
-  return groupBy(differences, ({ aspect }) => COUNTERPARTS[aspect] ?? aspect).reduce((sum, pair) => {
-    const [one = 0, other = 0] = pair.map(({ aspect, gain }) => WEIGHTS[aspect] * gain);
-    const [high, low] = [Math.max(one, other), Math.min(one, other)];
-    return sum + Math.max(0, high) + (low > 0 ? SECOND_GAIN_SHARE * low : low);
-  }, 0);
+  return gain > 0 && !PRICES_ONLY.includes(aspect);
 }

@@ -39,23 +39,26 @@ function isApproximate({ approximation }: ProposedChange): boolean {
   return approximation !== undefined;
 }
 
+function listSettingChanges(setup: ClusterSetup): readonly ProposedChange[] {
+  const [config, preset] = [configWithoutVectors(setup), presetOfSetup(setup)];
+  // A database's settings apply only if the setup names its preset.
+  return preset && setup.cluster?.preset
+    ? listDatabaseChanges(preset, config, readEnteredSettings(setup))
+    : listOptionChanges(config);
+}
+
 /** Of two equally good changes the first is suggested, so exact settings precede approximate ones, and machines come last. */
 export function listChanges(column: DrillColumn): readonly Change[] {
   const { setup } = column;
   const [config, preset] = [configWithoutVectors(setup), presetOfSetup(setup)];
-  // A database's settings apply only if the setup names its preset.
-  const settings =
-    preset && setup.cluster?.preset
-      ? listDatabaseChanges(preset, config, readEnteredSettings(setup))
-      : listOptionChanges(config);
   const seen: RunConfig[] = [config];
   const warnings = countWarnings(column);
   return [
     ...listClientChanges(config),
-    ...settings.toSorted((a, b) => Number(isApproximate(a)) - Number(isApproximate(b))),
+    ...listSettingChanges(setup).toSorted((a, b) => Number(isApproximate(a)) - Number(isApproximate(b))),
     ...listSearchChanges(config, preset),
     ...listLayoutChanges(setup, config, preset),
-    ...pairWithSpareReplica(setup, config, settings),
+    ...pairWithSpareReplica(setup, config, listSettingChanges),
   ].flatMap((proposed) => {
     const changed = applyChange(setup, proposed);
     if (changed === undefined) return [];

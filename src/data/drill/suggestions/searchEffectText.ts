@@ -12,19 +12,13 @@ function formatInstead(after: Range, before?: Range): string {
 }
 
 function describeWrongTime({ searches }: CellResult, before?: CellResult): string {
-  const time = formatInstead(searches.wrongSeconds, before?.searches.wrongSeconds);
-  if (searches.wrongUntilRepair)
-    return `until the fault ends${before?.searches.wrongUntilRepair ? ` (${time} in all)` : ""}`;
-  return before?.searches.wrongUntilRepair
-    ? `for ${formatSearchSeconds(searches.wrongSeconds)} instead of until the fault ends`
-    : `for ${time}`;
+  if (searches.wrongUntilRepair) return "until the fault ends";
+  return `for ${formatInstead(searches.wrongSeconds, before?.searches.wrongSeconds)}`;
 }
 
 function nameAnswers({ searches }: CellResult): string {
   return searches.onlyIsolated || searches.wrongUntilRepair === "isolated" ? "Isolated clients’ answers" : "Answers";
 }
-
-const WHOLE_FAULT = "as long as the fault lasts";
 
 function describeMisledClients(before: CellResult | undefined, after: CellResult): string {
   const { wrongSeconds, wrongUntilRepair } = after.searches;
@@ -32,7 +26,7 @@ function describeMisledClients(before: CellResult | undefined, after: CellResult
   if (wrongUntilRepair === undefined)
     return `Wrong answers end by themselves after ${formatSearchSeconds(wrongSeconds)}`;
   const whose = before?.searches.wrongUntilRepair === "any" ? "Only isolated clients’ answers" : nameAnswers(after);
-  return `${whose} are wrong for ${WHOLE_FAULT}`;
+  return `${whose} are wrong ${describeWrongTime(after)}`;
 }
 
 function describeDamage(before: CellResult | undefined, after: CellResult): string {

@@ -3,7 +3,7 @@ import { formatCount, formatList } from "../../../base/formatText.ts";
 import { type Micros, micros, toSeconds } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
-import { allowsUncleanElection } from "../../../model/protocol/config/effectiveConfig.ts";
+import { allowsUncleanElection, leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
 import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
 import type { Preset } from "../../databases/presets.ts";
@@ -61,15 +61,33 @@ function listGroupChanges(group: SettingGroup, values: SettingValues, config: Ru
   });
 }
 
+const SCHEDULED_REPAIRS: ProposedChange = {
+  title: "Run a repair after every outage",
+  detail: "and on a schedule",
+  settings: [
+    { key: "cluster.leaderless.antiEntropy", value: true },
+    { key: "cluster.leaderless.antiEntropyInterval", value: "60s" },
+  ],
+  cost: "Repairs add load. The simulation runs one every minute, but real answers stay wrong until yours has finished.",
+};
+
+/** For a database that has no setting for anti-entropy, because it leaves that to an operator. */
+function listOperatorChanges({ database }: Preset, { cluster }: RunConfig): readonly ProposedChange[] {
+  if (hasLeader(cluster) || leaderlessConfigOf(cluster).antiEntropy) return [];
+  const rows = listRows(...database.settings.groups);
+  return rows.some(({ options }) => options.includes("cluster.leaderless.antiEntropy")) ? [] : [SCHEDULED_REPAIRS];
+}
+
 export function listDatabaseChanges(
   preset: Preset,
   config: RunConfig,
   entered: SettingValues,
 ): readonly ProposedChange[] {
-  return preset.database.settings.groups.flatMap((group) => {
+  const settings = preset.database.settings.groups.flatMap((group) => {
     const reading = readGroup(group, config, entered);
     return reading && "values" in reading ? listGroupChanges(group, reading.values, config) : [];
   });
+  return [...settings, ...listOperatorChanges(preset, config)];
 }
 
 function halve(duration: Micros): string {

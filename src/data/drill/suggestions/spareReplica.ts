@@ -1,6 +1,7 @@
-/** The only pair of changes that is tried: a stricter write setting, and the replica that lets writes survive a failure with it. */
+/** The only pair of changes that is tried: a stricter write setting, and the replicas that let writes survive a failure with it. */
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumRules.ts";
+import { mayLoseWrites } from "../../dataLossRisk.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import { configWithoutVectors } from "../setupChanges.ts";
 import { applyChange } from "./applyChange.ts";
@@ -18,22 +19,65 @@ function leavesSpareReplica(setup: ClusterSetup, change: ProposedChange): boolea
   return changed && hasSpareReplica(configWithoutVectors(changed));
 }
 
-/** At most one pair for each of `changes`. A level such as ALL has none, because it would need the new replica too. */
-export function pairWithSpareReplica(
+function combine(setting: ProposedChange, replicas: ProposedChange, total: number): ProposedChange {
+  return {
+    ...setting,
+    ...replicas,
+    title: `${setting.title} and ${replicas.title.toLowerCase()}`,
+    detail: [`for ${total} copies in all`, setting.detail ?? []].flat().join(", "),
+    settings: [...replicas.settings, ...setting.settings],
+  };
+}
+
+function keepsWritesInIsolation(setup: ClusterSetup | undefined): boolean {
+  return setup !== undefined && !mayLoseWrites(configWithoutVectors(setup).cluster, "isolation");
+}
+
+type SettingLister = (setup: ClusterSetup) => readonly ProposedChange[];
+
+/** The fewest copies with which every write can reach two of them, although one has failed. */
+const SAFE_COPIES = 3;
+
+/** More copies alone leave, or bring, the risk of a failover that loses writes. */
+function replicateSafely(
   setup: ClusterSetup,
   config: RunConfig,
-  changes: readonly ProposedChange[],
+  listSettings: SettingLister,
+): readonly ProposedChange[] {
+  const { replicaCount } = config.cluster;
+  if (replicaCount >= SAFE_COPIES) return [];
+  return addReplicas(setup, config, SAFE_COPIES - replicaCount).flatMap((replicas) => {
+    const grown = applyChange(setup, replicas);
+    if (grown === undefined || keepsWritesInIsolation(grown)) return [];
+    return listSettings(grown)
+      .filter((setting) => keepsWritesInIsolation(applyChange(grown, setting)))
+      .map((setting) => ({
+        ...combine(setting, replicas, SAFE_COPIES),
+        // With two copies the setting also works alone, so the pair is suggested only where it does better.
+        ...(replicaCount > 1 && { family: setting.title }),
+      }));
+  });
+}
+
+function restoreSpareReplica(
+  setup: ClusterSetup,
+  config: RunConfig,
+  listSettings: SettingLister,
 ): readonly ProposedChange[] {
   const [replica] = addReplicas(setup, config, 1);
   if (replica === undefined || !hasSpareReplica(config)) return [];
-  return changes
-    .filter((change) => leavesSpareReplica(setup, change) === false)
-    .map((change) => ({
-      ...change,
-      ...replica,
-      title: `${change.title} and add a replica`,
-      detail: [`for ${config.cluster.replicaCount + 1} copies in all`, change.detail ?? []].flat().join(", "),
-      settings: [...replica.settings, ...change.settings],
-    }))
+  return listSettings(setup)
+    .filter((setting) => leavesSpareReplica(setup, setting) === false)
+    .map((setting) => combine(setting, replica, config.cluster.replicaCount + 1));
+}
+
+/** A pair can appear twice. A level such as ALL has no pair, because it would need the new replicas too. */
+export function pairWithSpareReplica(
+  setup: ClusterSetup,
+  config: RunConfig,
+  listSettings: SettingLister,
+): readonly ProposedChange[] {
+  return [restoreSpareReplica, replicateSafely]
+    .flatMap((listPairs) => listPairs(setup, config, listSettings))
     .filter((pair) => leavesSpareReplica(setup, pair));
 }
