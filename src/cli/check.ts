@@ -69,9 +69,7 @@ function unpack(name: string, bytes: Uint8Array): Uint8Array {
 }
 
 function describeScenarioMistake(name: string): string {
-  return `${name} is a scenario, not a history. Run it with "sim", which can also record a history to check:
-  ${formatInvocation("sim")} SCENARIO --history history.jsonl
-  ${formatInvocation("check")} history.jsonl`;
+  return `${name} is a scenario, not a history. Run it with "${formatInvocation("sim")} ${name}", and add "--history FILE" to record a history to check.`;
 }
 
 function load(path: string, initial: string | undefined): HistoryFile {

@@ -26,7 +26,7 @@ describe("replicascope check", () => {
   it("points to sim if it is given a scenario", async () => {
     const { code, err } = await run(join(import.meta.dirname, "../../src/data/lessons/one-dead-machine.json"));
     expect(code).toBe(2);
-    expect(err).toMatch(/is a scenario, not a history.*sim.* --history/s);
+    expect(err).toMatch(/is a scenario, not a history.*sim.*--history/);
   });
 
   it("unpacks a gzipped history, unless it is damaged or too large", async () => {
