@@ -14,7 +14,7 @@ test("the form explains an impossible cluster, starts a possible one, and Undo t
   const form = page.getByRole("dialog", { name: "Describe your cluster" });
   await expect(form.getByRole("combobox", { name: "Database or mode" })).toBeFocused();
   await press("o", "Tab", "Tab", "3", "Tab", "Tab", "2", "Tab");
-  const machines = form.getByRole("textbox", { name: "Machines" });
+  const machines = form.getByRole("textbox", { name: "Nodes" });
   await expect(machines).toHaveValue("4");
   await press("1", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
   await expect(form.getByRole("textbox", { name: "follower_check.timeout" })).toHaveValue("10s");

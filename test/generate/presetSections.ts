@@ -1,8 +1,10 @@
 // Renders the part of a database's page that describes its presets.
+
 import { toSeconds } from "../../src/base/units.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
+import { compareWithDefaults } from "../../src/data/drill/vendorDefaults.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { listClientOptions } from "../../src/data/scenarios/databases/presetOptions.ts";
 
@@ -15,8 +17,8 @@ export function listOptions(path: string, value: unknown): readonly string[] {
 
 /** The records hold plain text for the page, so identifiers get their code formatting here. */
 function formatSentence(sentence: string): string {
-  const identifier = /\b[a-z]+(?:(?:[A-Z_=]\w+)(?:\.\w+)?|(?:-[a-z]+){2,})/g;
-  return sentence.replace(identifier, "`$&`");
+  const identifier = /`[^`]*`|\b[a-z]+(?:(?:[A-Z_=]\w+)(?:\.\w+)?|(?:-[a-z]+){2,})/g;
+  return sentence.replace(identifier, (found) => (found.startsWith("`") ? found : `\`${found}\``));
 }
 
 function formatList(sentences: readonly string[]): string {
@@ -67,6 +69,9 @@ function renderSettings(database: Database): readonly string[] {
           "nothing",
       ]),
     ),
+    database.settings.countShards
+      ? "`nodes` sets the number of servers or pods, separately from the copies, with the database’s default number of shards."
+      : "`nodes` sets the number of servers or pods, each of which holds a copy.",
     ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     ...renderCaveats(database),
@@ -115,6 +120,12 @@ function describeRestart({ measuredRestartTime: time }: Preset): readonly string
   ];
 }
 
+function describeDefaults({ name }: Preset): readonly string[] {
+  const { sentences, settings } = compareWithDefaults({ cluster: { preset: name } });
+  const flags = settings.map(({ key, value }) => `--set ${key}=${value}`).join(" ");
+  return sentences.map((sentence) => `${sentence} To test the default, add \`${flags}\`.`);
+}
+
 function renderWarnings({ cellWarnings = [] }: Database): readonly string[] {
   const lines = cellWarnings.map(
     ({ text, source }) =>
@@ -138,7 +149,7 @@ export function renderPresets(first: Preset, others: readonly Preset[]): string 
     "## Assumptions",
     ...renderOptions(first, others),
     mergeSentences(presets, (preset) => [
-      ...(preset.keyAssumption === undefined ? [] : [preset.keyAssumption]),
+      ...describeDefaults(preset),
       ...preset.derivation,
       ...describeRestart(preset),
       preset.clients.sticky ?? preset.clients.following,

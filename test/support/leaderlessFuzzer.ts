@@ -96,7 +96,8 @@ export function randomMetadataConfig(seed: number): RunConfig {
     ...leaderlessConfigOf(config.cluster),
     ...(nextChance(rng, 0.7) && { repairDelay: draw(5_000) }),
   };
-  return { ...config, cluster: { ...config.cluster, metadata, leaderless } };
+  const voters = nextChance(rng, 0.4) && { voters: nextBetween(rng, 1, 3) };
+  return { ...config, cluster: { ...config.cluster, metadata: { ...metadata, ...voters }, leaderless } };
 }
 
 /** Faults that each guarantee must either tolerate or list as an exception. */

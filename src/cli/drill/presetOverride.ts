@@ -36,6 +36,7 @@ export function replacePreset(
   const former = findAppliedPreset(setup)?.database;
   const isSameDatabase = former === preset.database;
   const setsSize = (name: string): boolean =>
+    name === "nodes" ||
     ["cluster.replicas", "shards.count"].includes((former && findRow(former.settings, name))?.options[0] ?? "");
   // The settings of another database still give the size of the cluster.
   const { cluster, shards } = isSameDatabase ? setup : expandSettings(scenarioOfSetup(setup)).file;

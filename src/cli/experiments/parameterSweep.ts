@@ -41,7 +41,7 @@ function getSchemaProperties(schema: unknown): ReadonlyMap<string, unknown> | un
 /** Advice on a name without a section, which may be an option that needs one, or a misspelled database setting. */
 function adviseOnBareName(name: string, sections: ReadonlyMap<string, unknown>): string {
   if (findSynonym(name, ["replicas"]))
-    return '. Set "cluster.replicas" to the number of machines with a copy of the data. Only a sharded cluster also has "shards.machines".';
+    return '. Set "cluster.replicas" to the number of machines with a copy of the data. With a preset, "nodes" sets the number of servers.';
   const listPaths = (path: string, schema: unknown): readonly string[] =>
     [...(getSchemaProperties(schema) ?? [])].flatMap(([key, inner]) => [
       `${path}.${key}`,
@@ -68,6 +68,10 @@ function checkKey(key: string): void {
         throw new InputError(`--set ${key}: unknown option or database setting${adviseOnBareName(key, known)}`);
       const where = passed.length === 0 ? "a scenario" : passed.join(".");
       const near = suggestWord(name, [...known.keys()]);
+      if (passed.length === 0 && near === "")
+        throw new InputError(
+          `--set ${key}: unknown option or database setting. Most Helm values are not simulated. Set "nodes" to the number of pods; "drill --help" lists the other settings.`,
+        );
       const listed = [...known.keys()].filter((option) => currentSpelling(option) === option);
       throw new InputError(`--set ${key}: unknown option; ${where} has ${listed.join(", ")}${near}`);
     }

@@ -41,6 +41,14 @@ export const CASSANDRA: Database = {
   zones: {
     how: "Give each node its zone as rack in cassandra-rackdc.properties. NetworkTopologyStrategy then spreads the replicas over the racks.",
   },
+  riskyDefaults: [
+    {
+      isSafer: (_, { cluster }) => cluster.writeQuorum > 1,
+      text: "waits for only one copy of a write",
+      settings: { consistency: "ONE" },
+    },
+    { isSafer: () => true, text: "acknowledges writes up to 10 s before they are on disk (not simulated)" },
+  ],
   traps: [
     "A vector search at a level above one replica is downgraded to ONE or LOCAL_ONE with a warning, so W + R > N does not apply to it.",
     "CONSISTENCY is a cqlsh command. In a driver, set the level on the statement.",

@@ -126,12 +126,21 @@ export interface PresetEntry {
   readonly selectedBy?: SettingValues;
   /** The usual client, as a sentence: for each value of `controller.client` that the database's clients can have. */
   readonly clients: { readonly following: string; readonly sticky?: string };
-  /** What the results assume although the server has another default. One sentence, which is never folded away. */
-  readonly keyAssumption?: string;
   /** Where the values come from. */
   readonly derivation: readonly string[];
   /** How the simulation differs from the real database, most important first. */
   readonly differences: readonly string[];
+}
+
+/** One respect in which a default installation can be less safe than a simulated cluster. */
+export interface RiskyDefault {
+  readonly isSafer: WarningRule["when"];
+  /** Completes "a default installation, which …". Absent if another entry's text implies it. */
+  readonly text?: string;
+  /** The assignments that restore the default. Absent if it is not simulated. */
+  readonly settings?: SettingValues;
+  /** The nodes of that installation, if it has more nodes than copies. By default, the cluster keeps its layout. */
+  readonly countNodes?: (current: number) => number;
 }
 
 /** A database, with its presets and its equivalents for the settings of a cluster. */
@@ -163,6 +172,8 @@ export interface Database {
   };
   /** The presets, or why there is none. */
   readonly presets: readonly PresetEntry[] | { readonly none: string };
+  /** Absent only if the presets are no safer than a default installation. */
+  readonly riskyDefaults?: readonly RiskyDefault[];
   readonly cellWarnings?: readonly WarningRule[];
   /** Settings that guarantee less than their names suggest, worst first. */
   readonly traps: readonly string[];

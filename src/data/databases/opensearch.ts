@@ -10,6 +10,13 @@ const WAITS_FOR_EVERY_COPY: Pick<WarningRule, "when" | "error" | "source"> = {
   source: "test/real/recordings/opensearch-all-active-rest.json",
 };
 
+const RESTARTS_TOO_SOON: Omit<WarningRule, "error"> = {
+  when: (_, { cluster }) => cluster.replicaCount > 1,
+  failures: ["rolling-restart"],
+  text: "OpenSearch’s Helm chart can stop the last current copy. Wait for green between restarts.",
+  source: "https://github.com/opensearch-project/helm-charts/issues/402",
+};
+
 export const OPENSEARCH: Database = {
   name: "OpenSearch and Elasticsearch",
   version: "3 of OpenSearch and 9 of Elasticsearch",
@@ -52,6 +59,28 @@ export const OPENSEARCH: Database = {
       error: "answers",
       text: "A real node that wakes can answer from stale data, which lasted 2 s in one run.",
       source: "test/real/recordings/opensearch-searches.json",
+    },
+    { ...RESTARTS_TOO_SOON, error: "time" },
+    { ...RESTARTS_TOO_SOON, error: "searches" },
+  ],
+  riskyDefaults: [
+    {
+      isSafer: (_, { cluster }) => cluster.controller?.members !== "shared",
+      text: "runs its cluster managers on the data nodes",
+      settings: { "cluster.controller.members": "shared" },
+      // The Helm chart starts three nodes.
+      countNodes: (current) => (current === 2 ? 3 : current),
+    },
+    {
+      isSafer: (_, { cluster }) => cluster.replicaCount > 2,
+      text: "keeps two copies",
+      settings: { number_of_replicas: 1 },
+      countNodes: (current) => current,
+    },
+    {
+      isSafer: (settings) => Number(settings.wait_for_active_shards) > 1,
+      text: "accepts writes with one active copy",
+      settings: { wait_for_active_shards: 1 },
     },
   ],
   traps: [
@@ -97,7 +126,8 @@ export const OPENSEARCH: Database = {
       ],
       differences: [
         "The pause after a crash is as short as in an idle cluster. On a busy machine, real writes stopped for up to 3 s, or 8 s if the node was the cluster manager.",
-        "The real client waits 30 s, and avoids a failed node for a minute, but healthy nodes still forward searches to that node until it is declared down. With shards, simulated clients avoid it after one timeout, so fewer searches fail, and none is retried.",
+        "The Python client waits 10 s and does not retry after a timeout, so searches that are answered late here fail there.",
+        "The JavaScript client waits 30 s, and avoids a failed node for a minute, but healthy nodes still forward searches to that node until it is declared down. With shards, simulated clients avoid it after one timeout, so fewer searches fail, and none is retried.",
         "Real replicas can show writes that are not yet acknowledged, and a coordinating node retries writes after a failover.",
         "With refresh=wait_for, the write waits for the refresh. Under the session read policy, the search waits instead.",
         "A rebuild starts a minute after a machine goes silent. OpenSearch starts that minute only once it has noticed the failure.",
@@ -114,6 +144,8 @@ export const OPENSEARCH: Database = {
       "https://www.elastic.co/docs/deploy-manage/distributed-architecture/shard-allocation-relocation-recovery/shard-allocation-awareness",
     "Resilience in larger clusters":
       "https://www.elastic.co/guide/en/elasticsearch/reference/current/high-availability-cluster-design-large-clusters.html",
+    "OpenSearch, Python client":
+      "https://github.com/opensearch-project/opensearch-py/blob/main/opensearchpy/transport.py",
     "OpenSearch, index document": "https://docs.opensearch.org/latest/api-reference/document-apis/index-document/",
     "OpenSearch, search shard routing":
       "https://docs.opensearch.org/latest/search-plugins/searching-data/search-shard-routing/",

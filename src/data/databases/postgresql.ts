@@ -119,6 +119,14 @@ export const POSTGRESQL: Database = {
   },
   controller: { name: "etcd", decider: "a tool such as Patroni" },
   cellWarnings: CELL_WARNINGS,
+  riskyDefaults: [
+    {
+      isSafer: (settings, { cluster }) => settings.synchronous_mode === true && cluster.replicaCount > 1,
+      text: "acknowledges writes before a standby has them",
+      settings: { synchronous_mode: false },
+    },
+    { isSafer: (settings) => settings.synchronous_mode_strict === true, settings: { synchronous_mode_strict: false } },
+  ],
   traps: [
     "A commit waits indefinitely while fewer standbys respond than synchronous_standby_names requires. A cancelled commit succeeds with a warning, although only the primary has it.",
     "A commit keeps waiting after its client disconnects. Its rows stay invisible until enough standbys respond, or until the primary restarts, which makes them visible on the primary alone.",

@@ -25,7 +25,7 @@ const REFUSED_WRITES = {
 const EMPTIED_NODE = {
   failures: ["disk-loss"],
   server: SERVER,
-  text: `In ${SERVER}, a node with an empty disk exits, and stays down until you replace it.`,
+  text: `In ${SERVER}, you must replace an emptied node: it exits or, as pod 0, starts a new cluster.`,
   source: `${SOURCE_TREE}/src/tonic/api/raft_api.rs`,
 } as const;
 
@@ -120,6 +120,16 @@ export const QDRANT: Database = {
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   controller: { name: "consensus", decider: "the cluster’s consensus on which replicas are active" },
   cellWarnings: CELL_WARNINGS,
+  riskyDefaults: [
+    {
+      isSafer: (_, { cluster }) => cluster.replicaCount > 1,
+      text: "keeps only one copy",
+      settings: { replication_factor: 1 },
+      countNodes: (current) => current,
+    },
+    { isSafer: (settings) => Number(settings.write_consistency_factor) > 1, settings: { write_consistency_factor: 1 } },
+    { isSafer: () => true, text: "acknowledges REST writes before applying them (wait=false, not simulated)" },
+  ],
   traps: [
     "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them or leaves them on that node only. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
     PARTIAL_WRITES.text,
@@ -152,10 +162,8 @@ export const QDRANT: Database = {
           announcesDown: true,
         },
       },
-      keyAssumption: "The results assume writes with wait=true, which is not the server’s default.",
       clients: {
-        following:
-          "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
+        following: "Clients use a load balancer that retries on another node, which a Kubernetes Service does not.",
       },
       shards: { partialAnswers: false },
       derivation: [
@@ -168,9 +176,9 @@ export const QDRANT: Database = {
         "The default ordering, weak, has no leader, so “the leader” stands for any replica: a real isolated node can lose writes in every shard that it stores, even as a “follower”. Conflicting writes are not simulated, and neither is ordering=strong, which never fails over.",
         "The simulation assumes that waiting writes never use up update_rate_limit, as with a limit of 64. With the default on two cores, an isolated node of version 1.18.3 began to lose writes only after about 39 s.",
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
-        "A real node cannot rejoin with an empty disk. The simulation assumes that an operator replaces it at once.",
+        "A real node cannot rejoin with an empty disk, and exits. Without --bootstrap, like the Helm chart’s pod 0, it instead starts a second cluster without collections, and reports that it is ready. The simulation assumes that an operator replaces the node at once.",
         "A real node that returns answers from stale data, and takes writes, until the consensus reaches it, which took up to 5 s. A simulated replica that restarts redirects requests until then.",
-        "The real client knows one address, waits 300 s and does not retry. A node without an active replica asks two others at once, which is not simulated.",
+        "The JavaScript client knows one address, waits 300 s and does not retry. The Python client waits only 5 s, so a pause of 9 s raises errors. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
         "A real write that finds a peer silent waits up to 30 s more for the consensus. A simulated one waits without a limit.",
@@ -181,6 +189,9 @@ export const QDRANT: Database = {
   ],
   sources: toSourceList({
     "Consistency guarantees": "https://qdrant.tech/documentation/scaling/consistency-guarantees/",
+    "Helm chart, configmap.yaml":
+      "https://github.com/qdrant/qdrant-helm/blob/main/charts/qdrant/templates/configmap.yaml",
+    "Python client": "https://github.com/qdrant/qdrant-client/blob/master/qdrant_client/qdrant_client.py",
     "config.yaml": "https://github.com/qdrant/qdrant/blob/master/config/config.yaml",
     "Write-ahead log, segment.rs": "https://github.com/qdrant/qdrant/blob/master/lib/wal/src/segment.rs",
     "update.rs": "https://github.com/qdrant/qdrant/blob/master/lib/collection/src/shards/replica_set/update.rs",

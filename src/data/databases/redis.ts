@@ -50,6 +50,18 @@ export const REDIS: Database = {
       source: REPLICATION_DOCS,
     },
   ],
+  riskyDefaults: [
+    {
+      isSafer: (settings) => settings.appendonly === "yes",
+      text: "has no append-only file",
+      settings: { appendonly: "no" },
+    },
+    {
+      isSafer: (settings) => Number(settings["min-replicas-to-write"]) > 0,
+      text: "lets an isolated master accept writes",
+      settings: { "min-replicas-to-write": 0 },
+    },
+  ],
   traps: [
     "WAITAOF also returns when its timeout (in ms) expires, so check the two counts that it returns. A failover can lose the write even if enough replicas have it.",
     "WAITAOF waits only for writes on its own connection. A connection pool may send it on a different one, where it does not wait for your write.",

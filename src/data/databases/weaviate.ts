@@ -52,10 +52,18 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: ["leader-restart", "follower-then-leader"],
   },
   {
-    // Of two nodes, the survivor cannot lead alone.
+    // With fewer than three voters, the loss of one leaves no leader.
     ...START_WITHOUT_LEADER,
-    when: (_, config) => memberCount(config) === 2,
+    when: (settings, config) =>
+      memberCount(config) === 2 || (memberCount(config) > 2 && Number(settings.RAFT_BOOTSTRAP_EXPECT) < 3),
     failures: ["leader-crash", "disk-loss", "rolling-restart"],
+  },
+  {
+    when: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
+    failures: ["disk-loss"],
+    error: "recovery",
+    text: "A real cluster may not recover by itself if its only voter loses the Raft log.",
+    source: `${SOURCE_TREE}/adapters/handlers/rest/configure_api.go`,
   },
 ];
 
@@ -78,6 +86,20 @@ export const WEAVIATE: Database = {
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
   cellWarnings: CELL_WARNINGS,
+  riskyDefaults: [
+    {
+      isSafer: (_, { cluster }) => cluster.replicaCount > 1,
+      text: "keeps only one copy",
+      settings: { factor: 1 },
+      countNodes: (current) => current,
+    },
+    // Two voters are no safer than one, because both are needed.
+    {
+      isSafer: (settings) => Number(settings.RAFT_BOOTSTRAP_EXPECT) > 2,
+      text: "has one Raft voter (the Helm chart sets 3 from three pods, and 5 from ten)",
+      settings: { RAFT_BOOTSTRAP_EXPECT: 1 },
+    },
+  ],
   traps: [
     "A node that returns reports that it is ready while it still lacks writes. In version 1.39.0, its answers stayed wrong for up to a minute after the fault, and without repair they did not recover.",
     SHRINKING_QUORUMS.text,
@@ -102,22 +124,20 @@ export const WEAVIATE: Database = {
         metadata: { leaderTimeout: "8s", electionTime: "2s", excludeAfter: "6s" },
       },
       shards: { partialAnswers: false, omitAfter: "6s" },
-      keyAssumption:
-        "The results assume that every node votes in Raft, but RAFT_BOOTSTRAP_EXPECT defaults to one voter.",
       clients: {
-        following:
-          "Clients reach the nodes through a load balancer, which tries another node when one does not answer.",
+        following: "Clients use a load balancer that retries on another node, which a Kubernetes Service does not.",
       },
       derivation: [
         "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer, but silently leaves out a shard that has had no live replica for 6 s. That time is fitted to version 1.39.0.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38. It skips objects that are younger than 30 s.",
         "Every write fetches its schema from the Raft leader, and its level counts only the nodes that gossip believes to be alive. The three times in metadata are fitted to runs of version 1.39.0.",
+        "Every node votes unless you set RAFT_BOOTSTRAP_EXPECT. Nodes without a vote follow the source code, and were not recorded on real servers.",
       ],
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
         "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer. While it has objects to send, it repeats every 5 s.",
         "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts.",
-        "The real client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
+        "The JavaScript client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
         "The Raft leader, the shrinking quorums and the delay of repair follow version 1.39.0, even with repair off. Older versions may differ.",

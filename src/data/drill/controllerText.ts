@@ -2,7 +2,7 @@
 
 import { capitalize, formatList, plural } from "../../base/formatText.ts";
 import { isReplica } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
 import { metadataOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerMember } from "../../model/protocol/controller/controller.ts";
 import {
@@ -65,14 +65,17 @@ function warnAboutMetadata(config: RunConfig): readonly string[] {
   const { machines, zones } = listSinglePointsOfFailure(config);
   const effect = "leaves the metadata without a majority, which stops all writes.";
   // The loss of the only machine stops everything anyway.
-  if (machines.length > 0) return machines.length === 1 ? [] : [`Losing either node ${effect} Run three nodes.`];
+  if (memberCount(config) === 1) return [];
+  if (machines.length === 1) return ["Losing the metadata’s only voter stops all writes. Run three voters."];
+  const noun = metadataOf(config.cluster)?.voters === undefined ? "node" : "voter";
+  if (machines.length > 0) return [`Losing either ${noun} ${effect} Run three ${noun}s.`];
   return zones.length === 0
     ? []
     : [
         `Losing ${formatList(
           zones.map((zone) => `zone “${zone}”`),
           "or",
-        )} ${effect} Spread the nodes evenly over three zones.`,
+        )} ${effect} Spread the ${noun}s evenly over three zones.`,
       ];
 }
 

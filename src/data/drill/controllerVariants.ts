@@ -9,10 +9,17 @@ import { findFollowerTarget, findLeaderTarget, listInitialRoles } from "./faultT
 
 export type VictimRole = "leader" | "follower";
 
-/** The same cluster, with a member of the controller even on the machine that `oddMembers` would leave out. */
+/** The same cluster, with a member of the controller even on the machine that `oddMembers` or `voters` would leave out. */
 export function withEveryEligibleMember(config: RunConfig): RunConfig {
-  const { controller } = config.cluster;
-  return { ...config, cluster: { ...config.cluster, controller: controller && { ...controller, oddMembers: false } } };
+  const { controller, metadata } = config.cluster;
+  return {
+    ...config,
+    cluster: {
+      ...config.cluster,
+      controller: controller && { ...controller, oddMembers: false },
+      metadata: metadata && { ...metadata, voters: undefined },
+    },
+  };
 }
 
 /** The data machines that can lead the controller. Of an even number, any may be the one that has no member. */

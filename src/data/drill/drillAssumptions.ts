@@ -16,6 +16,7 @@ import { describeSearchRoute } from "./searchRouteText.ts";
 import { describeSetup, presetOfSetup } from "./setupChanges.ts";
 import { describeSetupSize, listSetupAssumptions } from "./setupText.ts";
 import { describeSlowHeartbeats } from "./slowHeartbeats.ts";
+import { compareWithDefaults } from "./vendorDefaults.ts";
 
 export interface ColumnText {
   readonly size: string;
@@ -50,6 +51,9 @@ function describeTargets({ cluster, shards }: RunConfig, preset: Preset | undefi
   if (metadataOf(cluster) !== undefined)
     return [
       "Writes need the leader of the metadata, so a failure of one node is tried on that leader and, if there is one, on another node.",
+      ...(preset && cluster.metadata?.voters
+        ? ["Nodes without a vote follow the database’s source code, and were not recorded on real servers."]
+        : []),
     ];
   if (!hasLeader(cluster))
     return [`There is no leader, so a failure hits any ${shards === undefined ? "replica" : "machine"}.`];
@@ -70,6 +74,17 @@ function describeClients(config: RunConfig, preset: Preset | undefined): readonl
   ];
 }
 
+/** The assumptions that most often decide whether a result applies, the weightiest first. */
+export function listKeyAssumptions(column: DrillColumn): readonly string[] {
+  const [config, preset] = [configOfSetup(column.tested), presetOfSetup(column.setup)];
+  return [
+    ...describeClients(config, preset),
+    ...describeConditions(column, config).slice(0, 1),
+    ...describeTargets(config, preset),
+    ...listSetupAssumptions(column.setup),
+  ];
+}
+
 /** `all` are the columns that the reader sees together. Only `changes` depends on them. */
 export function describeColumn(column: DrillColumn, all: readonly DrillColumn[]): ColumnText {
   const { setup, tested, warnings } = column;
@@ -83,7 +98,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       all.map((other) => other.setup),
     ),
     assumptions: [
-      ...(preset?.keyAssumption === undefined ? [] : [preset.keyAssumption]),
+      ...compareWithDefaults(setup).sentences,
       ...describeConditions(column, config),
       ...describeTargets(config, preset),
       ...describeControllerPlacement(config, preset),

@@ -51,6 +51,7 @@ const ALL_LABELS: Readonly<Record<string, string>> = {
   "metadata.leaderTimeout": "Metadata timeout",
   "metadata.electionTime": "Metadata election",
   "metadata.firstMember": "First metadata leader",
+  "metadata.voters": "Metadata voters",
   "metadata.excludeAfter": "Exclusion after",
 };
 

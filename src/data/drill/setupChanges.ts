@@ -85,7 +85,10 @@ export function findChanges(setup: ClusterSetup): SettingValues {
   const preset = presetOfSetup(setup);
   const { cluster, shards } = configWithoutVectors(setup);
   const system = preset ? { preset: preset.name } : { mode: setup.cluster?.mode, controller: cluster.controller && {} };
-  const usual = { cluster: { ...system, replicas: cluster.replicaCount }, shards: shards && {} };
+  const usual = {
+    cluster: { ...system, replicas: cluster.replicaCount },
+    shards: shards && { machines: shards.machines },
+  };
   const [own = {}, before = {}] = readComparable([setup, usual], preset);
   return pickChanged(own, before);
 }

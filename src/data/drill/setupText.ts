@@ -4,6 +4,7 @@ import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/config/clusterTraits.ts";
 import { waitsForW } from "../../model/protocol/config/effectiveConfig.ts";
 import { listSettings } from "../databases/equivalentSettings.ts";
+import { countNodes } from "../scenarios/databases/nodeCount.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 import { listZoneNames } from "./faultTargets.ts";
 import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
@@ -29,17 +30,18 @@ export function nameSetup(setup: ClusterSetup): string {
   return `${nameSystem(setup)}, ${changes.length > MAX_CHANGES_IN_NAME_LENGTH ? "modified" : changes}`;
 }
 
-/** Such as "3 shards with 2 replicas each, on 4 machines in 2 zones". */
+/** Such as "4 nodes in 2 zones, 3 shards with 2 copies each". */
 export function describeSetupSize(setup: ClusterSetup): string {
   const config = configWithoutVectors(setup);
   const { cluster, shards } = config;
   const zoneCount = listZoneNames(config).length;
-  const isPartly =
-    shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < cluster.replicaCount;
+  const [nodes, shardCount] = [countNodes(config), shards?.count ?? 1];
+  const isPartly = shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < nodes;
   const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;
-  const replicas = plural(cluster.replicaCount, "replica");
-  if (shards === undefined) return `${replicas}${zones}, no shards`;
-  return `${plural(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${plural(shards.machines, "machine")}${zones}`;
+  const copies = plural(cluster.replicaCount, "copy", "copies");
+  const data = shardCount === 1 ? `${copies} of the data` : `${shardCount} shards with ${copies} each`;
+  const hasOneShard = shardCount === 1 && (shards ?? presetOfSetup(setup)?.database.settings.countShards) !== undefined;
+  return `${plural(nodes, "node")}${zones}, ${hasOneShard ? `1 shard with ${copies}` : data}`;
 }
 
 /** Returns `wanted`, with a number added if that name is taken. */

@@ -205,7 +205,10 @@ function followMachines(group: ControllerGroup, machines: Machines, before: Cont
   const { config } = group;
   // A leaderless cluster removes machines without a leader, and a vote that can never return must not count.
   if ((group.vacancy !== undefined && config.runs === "controller") || deepEqual(group.machines, machines.ids)) return;
-  const members = listControllerMembers(machines.config, machines.ids, config.oddMembers ? group.leader : undefined);
+  // A limited number of votes stays with the machines that have them.
+  const kept = machines.ids.filter((id) => config.voters && group.members.some(({ address }) => address === id));
+  const ids = [...new Set([...kept, ...machines.ids])];
+  const members = listControllerMembers(machines.config, ids, config.oddMembers ? group.leader : kept[0]);
   const hasShrunk = group.machines.some((id) => !machines.ids.includes(id));
   // A newcomer that is down or cut off must not cost the leading member its majority.
   if (!hasShrunk && group.vacancy !== undefined) return;
@@ -293,6 +296,9 @@ export function reviewGroup(
     needed: countVotesToElect(members.length),
     leader: vacancy === undefined ? leader : undefined,
     ...(group.config.runs === "metadata" && vacancy?.canResume === false && { lossNoticedAt: vacancy.noticedAt }),
+    ...(machines.ids.length > (group.config.voters ?? Infinity) && {
+      running: machines.ids.filter((id) => machines.statusOf(id) === "up"),
+    }),
     ...(group.exclusions.size > 0 && { unreachable: [...group.exclusions.keys()], excluded }),
     ...(vacancy &&
       successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),

@@ -16,9 +16,13 @@ function translateEvent(event: NonNullable<GroupReview["event"]>): MetadataEvent
     : { kind: "metadataResumed", member, isElected: event.isElected };
 }
 
-function listEvents({ view, event }: GroupReview, before: ControllerGroupView | undefined): readonly MetadataEvent[] {
+function listEvents(
+  { view, event }: GroupReview,
+  before: ControllerGroupView | undefined,
+  { ids }: Machines,
+): readonly MetadataEvent[] {
   const [earlier, now] = [before?.excluded ?? [], view.excluded ?? []];
-  const returned = earlier.filter((id) => !now.includes(id) && view.members.some(({ address }) => address === id));
+  const returned = earlier.filter((id) => !now.includes(id) && ids.includes(id));
   return [
     ...(event === undefined ? [] : [translateEvent(event)]),
     ...now.filter((id) => !earlier.includes(id)).map((member): MetadataEvent => ({ kind: "memberExcluded", member })),
@@ -49,7 +53,7 @@ export function followMetadata(
       return leader !== undefined && machine !== undefined && areConnected(machines, leader, machine);
     });
   // Like a command, an event is reported before it takes effect, so that observers can settle the time up to now.
-  for (const event of listEvents(review, state.metadata?.group)) reportWorldEvent(state, state.now, event);
+  for (const event of listEvents(review, state.metadata?.group, machines)) reportWorldEvent(state, state.now, event);
   state.metadata = {
     group: view,
     connected: listConnected(view.leader),

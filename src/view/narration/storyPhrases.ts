@@ -102,6 +102,8 @@ export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly Clie
 
 /** A sentence such as "Quorum: 3 of 4." */
 export function describeRequiredReplicas(config: ClusterConfig, voters: number): string {
+  const voting = metadataOf(config)?.voters ?? voters;
+  if (voting < voters) return `Metadata voters: ${voting} of ${voters}.`;
   const label = metadataOf(config) === undefined ? "Quorum" : "Nodes needed";
   return voters === 1
     ? "One replica holds all the data."

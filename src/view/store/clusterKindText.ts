@@ -76,7 +76,7 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
     copySign: { sign: undefined, words: "number: items on a replica" },
     survives: ({ metadata }) =>
       metadata
-        ? "Whatever W is, writes need a majority of the machines, which elects the metadata's leader."
+        ? `Whatever W is, writes need a majority of the ${metadata.voters ? "voters" : "machines"}, which elects the metadata's leader.`
         : "There is no leader. W and R determine how many replicas may fail.",
     series: {
       lag: "How long this replica has been missing the latest version of some item.",

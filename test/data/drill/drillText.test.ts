@@ -31,10 +31,10 @@ describe("the names of clusters", () => {
 
   it("come with the cluster's size", () => {
     const regions = [{ name: "east", replicas: ["r1"] }];
-    expect(describeSetupSize({ cluster: { regions } })).toBe("3 replicas, some of them in 1 zone, no shards");
-    expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 replica, no shards");
+    expect(describeSetupSize({ cluster: { regions } })).toBe("3 nodes, some of them in 1 zone, 3 copies of the data");
+    expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 node, 1 copy of the data");
     expect(describeSetupSize({ cluster: { preset: "opensearch" }, shards: { count: 3, machines: 4, zones: 2 } })).toBe(
-      "3 shards with 2 replicas each, on 4 machines in 2 zones",
+      "4 nodes in 2 zones, 3 shards with 2 copies each",
     );
   });
 });

@@ -104,8 +104,8 @@ it.each<[Cluster, FailureId, string]>([
 });
 
 it.each([
-  [qdrant(2, 1), "wait=true, which is not the server’s default"],
-  [WEAVIATE, "RAFT_BOOTSTRAP_EXPECT defaults to one voter"],
+  [qdrant(2, 1), "wait=false, not simulated"],
+  [WEAVIATE, "has one Raft voter"],
 ])("says in every output which default the results of %j depart from", async (setup, words) => {
   const { cluster, texts } = render(await drillCell({ cluster: setup }, "none"));
   for (const text of [...texts, cluster.assumptions[0]]) expect(text).toContain(words);

@@ -197,3 +197,28 @@ describe("the options of the metadata", () => {
     },
   );
 });
+
+describe.each([
+  ["replica", "r", undefined],
+  ["machine", "m", { count: 2, machines: 5 }],
+])("with a vote for only some of five %ss", (key, prefix, shards) => {
+  const crash = (voters: number, ...victims: readonly number[]) =>
+    play(
+      buildFile(
+        { replicas: 5, writeQuorum: 1, metadata: { ...METADATA, excludeAfter: "2s", voters } },
+        victims.map((id) => ({ at: "1s", do: "crash", [key]: `${prefix}${id}`, for: "6s" })),
+        shards,
+      ),
+    );
+
+  it.each([
+    [1, [1], false],
+    [1, [2, 3, 4], true],
+    [3, [1, 4, 5], true],
+    [3, [2, 3], false],
+  ])("writes depend on the %i voters when %j crash", (voters, victims, continues) => {
+    const { writes, listTimes } = crash(voters, ...victims);
+    expect([writes(5, 7), writes(9, 10)]).toEqual([continues, true]);
+    expect(listTimes("memberReadmitted")).not.toEqual([]);
+  });
+});

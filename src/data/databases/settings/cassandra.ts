@@ -1,10 +1,11 @@
 import { MAX_REPLICAS, nameOf, replicaIds } from "../../../base/ids.ts";
+import { seconds } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, type ValueFormat, wholeNumber } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, timeWithUnit, type ValueFormat, wholeNumber } from "./settingValues.ts";
 
 type Factors = readonly (readonly [dataCentre: string, copies: number])[];
 
@@ -163,6 +164,17 @@ const HINTS: SettingGroup<{ hinted_handoff_enabled: boolean }> = {
 
 export const CASSANDRA_SETTINGS: SettingTable = {
   groups: [REPLICATION, WRITES, HINTS],
+  // A shard stands for one node's token ranges. If every node has all of them, they behave as one.
+  countShards: (nodes, copies) => (nodes === copies ? 1 : nodes),
+  fixed: [
+    {
+      name: "max_hint_window",
+      value: "3h",
+      format: timeWithUnit({ min: 0 }),
+      when: ({ cluster }) => cluster.leaderless?.hintWindow === seconds(3 * 3_600),
+    },
+    { name: "commitlog_sync", value: "batch" },
+  ],
   notSimulated: {
     max_hint_window: "It would stop the hints for a replica that is down for longer, which then needs a repair.",
     commitlog_sync: "With periodic, a power failure could lose the writes of the last ten seconds.",

@@ -142,12 +142,24 @@ const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
   write: (values) => ({ "workload.clientTimeout": durationOfMillis(values.serverSelectionTimeoutMS) }),
 };
 
+const ARBITER =
+  "An arbiter would vote without storing data. With two data members, the default becomes w: 1, which can lose writes, and majority writes stop when either member fails.";
+
 export const MONGODB_SETTINGS: SettingTable = {
   groups: [WRITES, READS, ELECTIONS, CLIENT],
-  fixed: [{ name: "j", prefix: "writeConcern.", value: true }],
+  fixed: [
+    { name: "j", prefix: "writeConcern.", value: true },
+    { name: "wtimeout", prefix: "writeConcern.", value: 0 },
+    { name: "arbiterOnly", value: false },
+    { name: "arbiter.enabled", value: false },
+    { name: "priority", value: 1 },
+    { name: "votes", value: 1 },
+    { name: "retryWrites", value: true },
+    { name: "catchUpTimeoutMillis", prefix: "settings.", value: -1 },
+  ],
   notSimulated: {
-    arbiterOnly:
-      "An arbiter would vote without storing data. With two data members, the default becomes w: 1, which can lose writes, and majority writes stop when either member fails.",
+    arbiterOnly: ARBITER,
+    "arbiter.enabled": ARBITER,
     priority: "It would decide which member is elected, and cause a second election when that member returns.",
     votes: "With 0, a member would not count towards a majority.",
     j: "With false, members would acknowledge writes from memory, so a power failure could lose them.",

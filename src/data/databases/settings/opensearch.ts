@@ -1,4 +1,4 @@
-import { toMillis } from "../../../base/units.ts";
+import { seconds, toMillis } from "../../../base/units.ts";
 import {
   allowsUncleanElection,
   healingTime,
@@ -190,7 +190,24 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
     REFRESH,
     HEALING,
   ],
+  countShards: () => 1,
+  fixed: [
+    { name: "translog.durability", prefix: "index.", value: "request" },
+    { name: "replication.type", prefix: "index.", value: "DOCUMENT" },
+    { name: "auto_expand_replicas", prefix: "index.", value: false },
+    { name: "awareness.attributes", prefix: "cluster.routing.allocation.", value: "zone" },
+    { name: "no_cluster_manager_block", prefix: "cluster.", value: "metadata_write" },
+    {
+      name: "leader_check.timeout",
+      prefix: DETECTION_TIME.prefix,
+      value: "10s",
+      format: timeWithUnit({ min: 1 }),
+      when: ({ cluster }) => cluster.controller?.leaderTimeout === seconds(33),
+    },
+  ],
   notSimulated: {
+    roles:
+      "It would decide which nodes can be the cluster manager. For managers on the data nodes, set cluster.controller.members to shared instead.",
     "translog.durability": "With async, a power failure could lose the writes of the last few seconds.",
     "replication.type": "With SEGMENT, replicas would copy finished segments, so their searches would lag further.",
     auto_expand_replicas: "It would change number_of_replicas as nodes join and leave.",

@@ -8,6 +8,8 @@ import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
 
 const DOCS = "https://github.com/patroni/patroni/blob/master/docs";
 
+const LIBPQ_DOCS = "https://www.postgresql.org/docs/current/libpq-connect.html";
+
 const EDIT_CONFIG: SettingCaveat = {
   text: "Use patronictl edit-config, because an existing cluster ignores edits to bootstrap.dcs.",
   source: `${DOCS}/yaml_configuration.rst`,
@@ -222,7 +224,22 @@ const READS = defineSearchTarget("target_session_attrs", {
   policies: { primary: "leader", "read-write": "leader", any: "any", "prefer-standby": "any" },
   approximated: ["prefer-standby"],
   default: "any",
-  caveats: [],
+  caveats: [
+    {
+      text: "Set this only on a separate connection for searches, or writes can reach a read-only standby. List every host there, and set connection and query timeouts.",
+      source: LIBPQ_DOCS,
+      appliesTo: (value) => value === "any" || value === "prefer-standby",
+    },
+    {
+      text: "With any, libpq stays with the first host that it reaches, so the order of the hosts decides where searches go.",
+      source: LIBPQ_DOCS,
+      appliesTo: (value) => value === "any",
+    },
+    {
+      text: "The JavaScript client pg ignores target_session_attrs.",
+      source: "https://github.com/brianc/node-postgres/blob/master/packages/pg/lib/connection-parameters.js",
+    },
+  ],
   note: "In the libpq connection string for searches, which lists every server. Writes need a connection to the primary.",
   print: (value) => `target_session_attrs=${value}`,
 });
@@ -230,7 +247,10 @@ const READS = defineSearchTarget("target_session_attrs", {
 export const PATRONI_SETTINGS: SettingTable = {
   section: "bootstrap.dcs.",
   groups: [TIMINGS, WRITES, READS, LAG_LIMIT, FAILSAFE],
-  fixed: [{ name: "synchronous_commit", prefix: "postgresql.parameters.", value: true }],
+  fixed: [
+    { name: "synchronous_commit", prefix: "postgresql.parameters.", value: true },
+    { name: "nofailover", prefix: "tags.", value: false },
+  ],
   notSimulated: {
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",
     synchronous_standby_names: "It would choose the standbys that writes wait for, as synchronous_mode does.",

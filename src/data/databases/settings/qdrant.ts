@@ -4,7 +4,7 @@ import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.t
 import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
 export const PARTIAL_WRITES: SettingCaveat = {
-  text: "A write that fails because it reached too few replicas stays on those that accepted it. The replicas differ until the client repeats the write.",
+  text: "A failed write can stay on some replicas, which differ until the client repeats the write.",
   source: "https://github.com/qdrant/qdrant/issues/4626",
   appliesTo: (value) => value !== 1,
 };
@@ -57,7 +57,7 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
 };
 
 const MANUAL_COPIES: SettingCaveat = {
-  text: "In self-hosted Qdrant, raising replication_factor creates no copies of an existing collection. Copy each shard with replicate_shard.",
+  text: "Self-hosted Qdrant creates no copies of an existing collection, so call replicate_shard.",
   source: "https://qdrant.tech/documentation/scaling/distributed_deployment/#replication-factor",
 };
 
@@ -69,9 +69,14 @@ export const QDRANT_SETTINGS: SettingTable = {
     WRITES,
     ORDERING,
   ],
-  fixed: [{ name: "wait", value: true }],
+  countShards: (nodes) => nodes,
+  fixed: [
+    { name: "wait", value: true },
+    { name: "consistency", value: 1, when: ({ cluster }) => cluster.readPolicy !== "quorum" },
+    { name: "update_rate_limit", prefix: "config.storage.performance.", value: 64 },
+  ],
   notSimulated: {
-    wait: "With false, a write would be acknowledged before it is applied.",
+    wait: "With false, a write is acknowledged before it is applied, so your real cluster is less safe than any result here.",
     consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",
     update_rate_limit:
       "It would limit the writes in progress on a node. The simulation behaves like a limit of 64, whereas the default depends on the number of cores.",

@@ -1,5 +1,7 @@
 import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
+import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
+import { countVotesToElect } from "../../../model/protocol/replication/quorumRules.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";
@@ -171,6 +173,17 @@ const READS = defineSearchTarget("role", {
 
 export const REDIS_SETTINGS: SettingTable = {
   groups: [FAILOVER, ISOLATION, PERSISTENCE, CLIENT, READS],
+  fixed: [
+    // The simulated Sentinels decide by majority, and a separate controller stands for three of them.
+    {
+      name: "quorum",
+      prefix: "sentinel.",
+      value: 2,
+      when: (config) => countVotesToElect(listControllerMembers(config).length || 3) === 2,
+    },
+    { name: "appendfsync", value: "always" },
+    { name: "replica-priority", value: 100 },
+  ],
   notSimulated: {
     quorum: "It would set how many Sentinels must agree that the master is down.",
     appendfsync: "It would set how many acknowledged writes a power failure can lose.",

@@ -1,8 +1,9 @@
 /** The format of a database's table of settings, which maps them onto scenario options and back. */
+import { deepEqual } from "../../../base/equality.ts";
 import { millis } from "../../../base/units.ts";
 import type { RunConfig, WorkloadConfig } from "../../../model/protocol/config/config.ts";
 import { serializeDuration } from "../../scenarios/parsing/duration.ts";
-import type { ParsedValue, SettingValue, ValueFormat } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, type ParsedValue, type SettingValue, type ValueFormat } from "./settingValues.ts";
 
 export type SettingValues = Readonly<Record<string, SettingValue>>;
 
@@ -59,6 +60,8 @@ export interface SettingGroup<Values extends SettingValues = SettingValues> {
   readonly label: string;
   /** Where the form shows the settings. Absent if the form's general fields cover them. */
   readonly form?: "main" | "more";
+  /** True if the usual values depend on the size, so that the form reads them from the resized cluster. */
+  readonly followsSize?: boolean;
   readonly settings: { readonly [Name in keyof Values]: Setting<Values[Name]> };
   /** Where the settings belong in the real database, and any limit that concerns several of them. */
   readonly note?: string;
@@ -88,6 +91,8 @@ export interface SettingTable {
   readonly section?: string;
   /** The groups that set the cluster's size come first. */
   readonly groups: readonly SettingGroup[];
+  /** The default number of shards. Absent if every node holds a copy of all data. */
+  readonly countShards?: (nodes: number, copies: number) => number;
   /** Well-known settings that are refused, each with what it would change. */
   readonly notSimulated: Readonly<Record<string, string>>;
   /** For some of those settings, the one value that the simulation has, and therefore accepts. */
@@ -101,7 +106,11 @@ export interface SettingRow extends Setting {
 type SettingName = Pick<SettingRow, "name" | "prefix" | "otherNames">;
 
 interface FixedSetting extends SettingName {
-  readonly value: boolean;
+  readonly value: SettingValue;
+  /** Reads other spellings of the value. Switches and plain words need none. */
+  readonly format?: ValueFormat<SettingValue>;
+  /** Absent if the simulation has this value in every cluster. */
+  readonly when?: (config: MappedConfig) => boolean;
 }
 
 export function listRows(...groups: readonly SettingGroup[]): readonly SettingRow[] {
@@ -120,6 +129,11 @@ export function findRow({ groups, section }: SettingTable, given: string): Setti
 
 export function findFixed({ fixed = [], section }: SettingTable, given: string): FixedSetting | undefined {
   return fixed.find((setting) => matchesName(setting, given, section));
+}
+
+export function hasFixedValue({ value, format }: FixedSetting, given: unknown): boolean {
+  const { parse } = format ?? (typeof value === "boolean" ? ON_OR_OFF : oneOfWords([`${value}`]));
+  return typeof given !== "object" && deepEqual(parse(`${given}`.trim()), parse(`${value}`));
 }
 
 /** What a setting that is not simulated would change. Undefined for any other name. */

@@ -1,8 +1,11 @@
+import { plural } from "../../../base/formatText.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
+import { memberCount } from "../../../model/protocol/config/config.ts";
+import { leaderlessConfigOf, metadataOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
+import { listMemberMachines } from "../../../model/protocol/controller/controllerMembers.ts";
 import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
 import type { SettingCaveat, SettingGroup, SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, wholeNumber } from "./settingValues.ts";
 
 const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
 
@@ -45,6 +48,39 @@ const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
   print: (values) => `consistency_level=${values.consistency_level}`,
 };
 
+const VOTERS: SettingGroup<{ RAFT_BOOTSTRAP_EXPECT: number }> = {
+  label: "Voters",
+  form: "more",
+  followsSize: true,
+  settings: {
+    RAFT_BOOTSTRAP_EXPECT: {
+      otherNames: ["env.RAFT_BOOTSTRAP_EXPECT"],
+      about: "Nodes that vote for the Raft leader, which every write needs.",
+      format: wholeNumber("count", { min: 1 }),
+      default: 1,
+      options: ["cluster.metadata.voters"],
+      caveats: [
+        {
+          text: "Also list every voter in RAFT_JOIN, or Weaviate does not start. The Helm chart does that for you.",
+          source: "https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/config/config_handler.go",
+        },
+      ],
+    },
+  },
+  note: "RAFT_JOIN must list the voters. The Helm chart sets both variables: one voter below three pods, three from three pods, and five from ten.",
+  read: (config) =>
+    metadataOf(config.cluster) && { values: { RAFT_BOOTSTRAP_EXPECT: listMemberMachines(config).length } },
+  check: ({ RAFT_BOOTSTRAP_EXPECT: voters }, config) =>
+    voters > memberCount(config)
+      ? `The cluster has only ${plural(memberCount(config), "node")}, so it cannot have ${voters} voters. Lower this setting, or add nodes.`
+      : undefined,
+  listAlternatives: ({ RAFT_BOOTSTRAP_EXPECT: voters }) =>
+    voters < 5 ? [{ RAFT_BOOTSTRAP_EXPECT: voters < 3 ? 3 : 5 }] : [],
+  write: ({ RAFT_BOOTSTRAP_EXPECT: voters }, config) =>
+    voters < memberCount(config) ? { "cluster.metadata.voters": voters } : {},
+  print: (values) => `RAFT_BOOTSTRAP_EXPECT=${values.RAFT_BOOTSTRAP_EXPECT}`,
+};
+
 const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
   label: "Repair",
   form: "main",
@@ -74,8 +110,8 @@ const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
 };
 
 const MANUAL_COPIES: SettingCaveat = {
-  text: "The factor of an existing collection cannot be changed. Create a new collection or, from version 1.32, copy each shard with replica movement.",
-  source: "https://docs.weaviate.io/deploy/configuration/replication",
+  text: "In an existing collection, first copy each shard with replica movement (version 1.32 or later, REPLICA_MOVEMENT_ENABLED=true). Then raise the factor, so that new tenants get it.",
+  source: "https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go",
 };
 
 export const WEAVIATE_SETTINGS: SettingTable = {
@@ -84,10 +120,16 @@ export const WEAVIATE_SETTINGS: SettingTable = {
     defineShardCount("desiredCount", { prefix: "shardingConfig." }),
     WRITES,
     REPAIR,
+    VOTERS,
+  ],
+  countShards: (nodes) => nodes,
+  fixed: [
+    { name: "deletionStrategy", prefix: "replicationConfig.", value: "TimeBasedResolution" },
+    { name: "RAFT_METADATA_ONLY_VOTERS", prefix: "env.", value: false },
   ],
   notSimulated: {
     deletionStrategy: "It would decide whether a repair can bring a deleted object back.",
-    RAFT_BOOTSTRAP_EXPECT:
-      "It would set how many nodes vote for the Raft leader, which every write needs. The default is one, but in the simulation every node votes.",
+    RAFT_JOIN: "It would name the voters. Give their number as RAFT_BOOTSTRAP_EXPECT instead.",
+    RAFT_METADATA_ONLY_VOTERS: "With true, the voters would store no data.",
   },
 };

@@ -5,7 +5,10 @@ import type { ClusterSetup } from "../drillTypes.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 
 /** Undefined if the result is not a valid cluster. */
-export function applyChange(setup: ClusterSetup, { settings }: ProposedChange): ClusterSetup | undefined {
+export function applyChange(
+  setup: ClusterSetup,
+  { settings }: Pick<ProposedChange, "settings">,
+): ClusterSetup | undefined {
   const file = scenarioOfSetup(setup);
   const changed = applySettings(
     settings.some(({ key }) => key.startsWith("workload.")) ? withWorkloadSection(file) : file,

@@ -1,4 +1,5 @@
 /** Proposes more replicas, another zone, and other places for the controller. */
+
 import { isReplica, MAX_REPLICAS, nameOf, replicaIds } from "../../../base/ids.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config/config.ts";
 import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
@@ -13,6 +14,7 @@ import type { ClusterSetup } from "../drillTypes.ts";
 import { listZoneNames } from "../faultTargets.ts";
 import { presetOfSetup } from "../setupChanges.ts";
 import { chooseDistinctName } from "../setupText.ts";
+import { spellWithNodes } from "./nodeChanges.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 
 /** A majority survives the loss of any one of this many zones, and of no more. */
@@ -61,11 +63,15 @@ export function addReplicas(
       detail: `for ${total} in all`,
       family: "replicas",
       cost: costs.join(" "),
-      settings: [
-        spellReplicas(setup, count) ?? { key: "cluster.replicas", value: total },
-        ...(regions.length === 0 ? [] : [setRegions(regions)]),
-        ...(shards === undefined || machines === 0 ? [] : [{ key: "shards.machines", value: total }]),
-      ],
+      settings: spellWithNodes(
+        setup,
+        [
+          spellReplicas(setup, count) ?? { key: "cluster.replicas", value: total },
+          ...(regions.length === 0 ? [] : [setRegions(regions)]),
+          ...(shards === undefined || machines === 0 ? [] : [{ key: "shards.machines", value: total }]),
+        ],
+        { copies: total, machines: total },
+      ),
     },
   ];
 }
@@ -100,8 +106,16 @@ function addZone(setup: ClusterSetup, config: RunConfig): readonly ProposedChang
     shards ? { key: "shards.zones", value: Object.fromEntries(byName) } : setRegions(spread),
     ...extendLatencies(setup, zones, name),
   ];
+  const size = { copies: shards ? cluster.replicaCount : total, machines: total };
   const cost = `It takes another location${total > before ? " and one more machine" : ""}.`;
-  return [{ title: "Add a zone", detail: `and spread ${total} machines evenly`, settings, cost }];
+  return [
+    {
+      title: "Add a zone",
+      detail: `and spread ${total} machines evenly`,
+      settings: spellWithNodes(setup, settings, size),
+      cost,
+    },
+  ];
 }
 
 /** Some databases have no controller that could run apart from their data nodes. */

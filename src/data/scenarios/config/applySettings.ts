@@ -58,7 +58,10 @@ function respreadZones({ shards }: ScenarioFile, settings: readonly SweptSetting
   const valueFor = (wanted: string): unknown => settings.find(({ key }) => key === wanted)?.value;
   const names = Object.keys(shards.zones);
   const own = shards.machines ?? DEFAULT_SHARDS.machines;
-  const [zones, machines] = [valueFor("shards.zones") ?? names.length, valueFor("shards.machines") ?? own];
+  const [zones, machines] = [
+    valueFor("shards.zones") ?? names.length,
+    valueFor("shards.machines") ?? valueFor("nodes") ?? own,
+  ];
   // The scenario check reports invalid values.
   if (!isCountUpTo(machines, MAX_MACHINES) || !isCountUpTo(zones, machines)) return [];
   if (valueFor("shards.zones") === undefined && (machines === own || coversMachines(shards.zones, machines))) return [];
@@ -92,7 +95,7 @@ export function applySettings(file: ScenarioFile, settings: readonly SweptSettin
   // `nprobe` applies only when items are sharded by similarity.
   const probes = isByHash(settings) ? [{ key: "shards.nprobe", value: undefined }] : [];
   const base = yieldToFlags(file, new Map(settings.map(({ key, value }) => [key, value])));
-  const result = applyAndCheck(base, [...probes, ...settings, ...respreadZones(file, settings)]);
+  const result = applyAndCheck(base, [...probes, ...settings, ...respreadZones(expandSettings(file).file, settings)]);
   const removals = settings.filter(({ key, value }) => value === null && splitKey(key)[1] !== "settings");
   if (!result.ok || removals.length === 0) return result;
   // The preset may supply the removed options again.

@@ -1,7 +1,6 @@
 /** Expands `cluster.settings`, which has a database's settings under their own names, into ordinary options. */
 
 import { present } from "../../../base/assert.ts";
-import { deepEqual } from "../../../base/equality.ts";
 import { formatList } from "../../../base/formatText.ts";
 import { DEFAULT_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import type { Preset } from "../../databases/presets.ts";
@@ -9,6 +8,7 @@ import {
   findFixed,
   findRow,
   formatAssignments,
+  hasFixedValue,
   listRows,
   type MappedConfig,
   parseSetting,
@@ -18,13 +18,14 @@ import {
   type SettingValues,
   spellValues,
 } from "../../databases/settings/settingTable.ts";
-import { ON_OR_OFF, type SettingValue } from "../../databases/settings/settingValues.ts";
+import type { SettingValue } from "../../databases/settings/settingValues.ts";
 import { buildCluster } from "../config/buildCluster.ts";
 import { withWorkloadSection } from "../config/defaults.ts";
 import { readOption, withOption } from "../config/optionPaths.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig } from "../shards/shardsSchema.ts";
 import { problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
+import { NODES, placeOnNodes } from "./nodeCount.ts";
 import { expandPreset, findAppliedPreset } from "./presetOptions.ts";
 import { explainUnknownSetting } from "./settingNames.ts";
 
@@ -52,8 +53,7 @@ function parseSettings(
   for (const [name, value] of Object.entries(file.cluster?.settings ?? {})) {
     if (preset === undefined && file.cluster?.preset !== undefined)
       return settingProblem(name, 'needs the protocol of the preset. Remove "mode" and "controller", or this setting.');
-    const fixed = preset && findFixed(preset.database.settings, name);
-    if (fixed && typeof value !== "object" && deepEqual(ON_OR_OFF.parse(`${value}`), { value: fixed.value })) continue;
+    if (preset && (name === NODES.name || findFixed(preset.database.settings, name))) continue;
     const row = preset && findRow(preset.database.settings, name);
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
     if (row.name in given) return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
@@ -124,6 +124,30 @@ function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSet
   };
 }
 
+function expandNodes(before: ExpandedSettings, preset: Preset, value: unknown): ExpandedSettings {
+  if (value === undefined || before.problem !== undefined) return before;
+  const placed = placeOnNodes(before.file, preset, value, before.given);
+  return { ...before, ...("problem" in placed ? settingProblem(NODES.name, placed.problem, value) : placed) };
+}
+
+/** A setting that is not simulated is accepted only with the value that the simulation assumes for this cluster. */
+function checkFixed(expanded: ExpandedSettings, preset: Preset, settings: object): ExpandedSettings {
+  if (expanded.problem !== undefined) return expanded;
+  for (const [name, value] of Object.entries(settings)) {
+    const fixed = findFixed(preset.database.settings, name);
+    if (fixed === undefined) continue;
+    const holds = fixed.when?.(buildMappedConfig(expanded.file)) ?? true;
+    if (holds && hasFixedValue(fixed, value)) continue;
+    const assumption = holds ? ` The results then assume ${name}=${fixed.value}.` : "";
+    return { ...expanded, ...settingProblem(name, `${explainUnknownSetting(name, preset)}${assumption}`) };
+  }
+  return expanded;
+}
+
+function setsSize(group: SettingGroup): boolean {
+  return listRows(group).some(({ options: [path] }) => path === "cluster.replicas" || path === "shards.count");
+}
+
 export function expandSettings(written: ScenarioFile): ExpandedSettings {
   const empty: ExpandedSettings = {
     file: withOption(written, "cluster.settings", undefined),
@@ -133,10 +157,13 @@ export function expandSettings(written: ScenarioFile): ExpandedSettings {
   };
   if (written.cluster?.settings === undefined) return empty;
   const preset = findAppliedPreset(written);
-  const groups = preset?.database.settings.groups ?? [];
-  const expanded = groups.reduce(expandGroup, { ...empty, ...parseSettings(written, preset) });
+  const parsed = { ...empty, ...parseSettings(written, preset) };
+  if (preset === undefined) return parsed;
+  const [{ groups }, settings] = [preset.database.settings, written.cluster.settings];
+  const sized = expandNodes(groups.filter(setsSize).reduce(expandGroup, parsed), preset, settings[NODES.name]);
+  const expanded = checkFixed(groups.filter((group) => !setsSize(group)).reduce(expandGroup, sized), preset, settings);
   const { count, machines } = expanded.file.shards ?? {};
   if (count === written.shards?.count || machines !== undefined) return expanded;
-  const assumption = `The shards are placed on ${DEFAULT_SHARDS.machines} machines. Set "shards.machines" to your number of data nodes.`;
+  const assumption = `The shards are placed on ${DEFAULT_SHARDS.machines} machines. Set "nodes" to your number of data nodes.`;
   return { ...expanded, warnings: [...expanded.warnings, assumption] };
 }

@@ -8,8 +8,9 @@ import { readOption, withOption, withoutOptions } from "../config/optionPaths.ts
 import { integerWithin } from "../parsing/validators.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { expandSettings } from "./databaseSettings.ts";
+import { yieldNodeCount } from "./nodeCount.ts";
 import { presetName } from "./presetName.ts";
-import { findPresetsWithSetting } from "./settingNames.ts";
+import { isSettingName } from "./settingNames.ts";
 
 /** An assignment does not fit the scenario. The message starts with the assignment's key. */
 export class AssignmentError extends Error {}
@@ -19,7 +20,7 @@ const SETTINGS_PATH = "cluster.settings";
 /** The database setting that a `--set` key names, as in `ttl` or `cluster.settings.ttl`. */
 export function findSettingName(key: string): string | undefined {
   if (key.startsWith(`${SETTINGS_PATH}.`)) return key.slice(SETTINGS_PATH.length + 1);
-  return findPresetsWithSetting(key).length > 0 ? key : undefined;
+  return isSettingName(key) ? key : undefined;
 }
 
 /** The name of a database setting stays whole, because it can contain dots. */
@@ -33,9 +34,10 @@ function overlaps(one: string, other: string): boolean {
 }
 
 /** Rewrites what the flags set under another name, so that only flags can still conflict with each other. */
-export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
-  const preset = presetName.safeParse(flags.get("cluster.preset") ?? file.cluster?.preset).data;
-  if (preset === undefined) return file;
+export function yieldToFlags(written: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
+  const preset = presetName.safeParse(flags.get("cluster.preset") ?? written.cluster?.preset).data;
+  if (preset === undefined) return written;
+  const file = yieldNodeCount(written, presetNamed(preset), flags);
   const { database, selectedBy = {} } = presetNamed(preset);
   const rowOf = (name: string): SettingRow | undefined => findRow(database.settings, name);
   const keys = [...flags.keys()];

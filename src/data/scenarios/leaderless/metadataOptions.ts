@@ -1,9 +1,10 @@
+import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { DEFAULT_METADATA, type MetadataConfig } from "../../../model/protocol/leaderless/metadata.ts";
 import { collectNeutralOptions, durationOption, type OptionsFor, option } from "../config/optionFields.ts";
 import { machine } from "../controller/controllerOptions.ts";
 import { mapCodec, objectCodec } from "../parsing/codecs.ts";
-import { flag } from "../parsing/validators.ts";
+import { flag, integerWithin } from "../parsing/validators.ts";
 
 export const metadataShape = {
   enabled: option(flag, {
@@ -27,6 +28,11 @@ export const metadataShape = {
     neutral: "0s",
     about:
       "A node that has been unreachable for this long gets no writes, and W and R shrink to match. Zero means never.",
+  }),
+  voters: option(integerWithin(1, MAX_REPLICAS), {
+    ifOmitted: "every node",
+    about:
+      "The most nodes that vote and can lead, counted from `firstMember`. If you remove a voter from the cluster, another node gets its vote.",
   }),
 } satisfies OptionsFor<MetadataConfig & { readonly enabled: boolean }>;
 

@@ -191,6 +191,8 @@ export interface ControllerGroupView {
   /** With `excludeAfter`: the unreachable machines, and the ones among them that have been so for that long. */
   readonly unreachable?: readonly ReplicaId[];
   readonly excluded?: readonly ReplicaId[];
+  /** Only if some machines have no vote for the metadata: every machine that runs, with or without a vote. */
+  readonly running?: readonly ReplicaId[];
 }
 
 /** What the quorum rules need to know about the controller. */

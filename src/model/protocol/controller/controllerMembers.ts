@@ -58,7 +58,7 @@ export function listControllerMembers(
   machines: readonly ReplicaId[] = replicaIds(memberCount(config)),
   first: Address | undefined = groupConfigOf(config.cluster)?.firstMember,
 ): readonly ControllerMember[] {
-  const { members, oddMembers, minMembers = 0 } = groupConfigOf(config.cluster) ?? {};
+  const { members, oddMembers, minMembers = 0, voters } = groupConfigOf(config.cluster) ?? {};
   if (members === undefined) return [];
   const toMember = (site: MemberSite, at: number): ControllerMember => {
     if ("zone" in site) return { address: controllerMemberId(at + 1), zone: site.zone };
@@ -67,12 +67,12 @@ export function listControllerMembers(
   if (members !== "shared") return startWith(members.map(toMember), first);
   const count = Math.max(machines.length, config.shards === undefined ? minMembers : 0);
   const shared = Array.from({ length: count }, (_, at) => ({ address: machines[at] ?? controllerMemberId(at + 1) }));
-  return startWith(shared, first).slice(0, oddMembers === true && count % 2 === 0 ? -1 : count);
+  return startWith(shared, first).slice(0, oddMembers === true && count % 2 === 0 ? -1 : voters);
 }
 
 /** The data machines that run a member. */
-export function listMemberMachines(config: Layout): readonly ReplicaId[] {
-  return listControllerMembers(config)
+export function listMemberMachines(config: Layout, machines?: readonly ReplicaId[]): readonly ReplicaId[] {
+  return listControllerMembers(config, machines)
     .map(({ address }) => address)
     .filter(isReplica);
 }

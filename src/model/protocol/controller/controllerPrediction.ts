@@ -103,17 +103,18 @@ export function supposeMetadata(
   change: SupposedChange,
 ): MetadataFrame {
   const { group, connected } = supposeController({ ...metadata, status: "up" }, machines, change);
+  const running: readonly Address[] =
+    metadata.group.running ?? group.members.flatMap(({ address, ownStatus }) => (ownStatus === "up" ? address : []));
   const isUp = (machine: ReplicaId | undefined): boolean =>
-    group.members.some(
-      ({ address, ownStatus }) =>
-        address === machine && (ownStatus === "up" || address === change.started) && !change.stopped?.includes(address),
-    );
+    machine !== undefined &&
+    (running.includes(machine) || machine === change.started) &&
+    !change.stopped?.includes(machine);
   const absent = machines.flatMap((machine, slot) =>
     isUp(machine) && connected.includes(replicaId(slot + 1)) ? [] : replicaId(slot + 1),
   );
   const keepsLeader = group.leader === metadata.group.leader;
   return {
-    group,
+    group: { ...group, ...(metadata.group.running && { running: metadata.group.running }) },
     connected: keepsLeader ? connected : [],
     connectedAfterElection: keepsLeader ? undefined : connected,
     excluded: metadata.excluded.filter((id) => absent.includes(id)),

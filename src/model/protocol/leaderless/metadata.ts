@@ -1,4 +1,4 @@
-/** The metadata of a leaderless cluster, such as its schema. Every machine votes for its leader, and writes need that leader. */
+/** The metadata of a leaderless cluster, such as its schema. The machines elect its leader, and writes need that leader. */
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, millis } from "../../../base/units.ts";
 import type { ControllerGroupView } from "../controller/controller.ts";
@@ -12,6 +12,8 @@ export interface MetadataConfig {
   readonly firstMember?: ReplicaId | undefined;
   /** A machine that has been unreachable for this long gets no writes, and W and R shrink to match. Undefined: never. */
   readonly excludeAfter?: Micros | undefined;
+  /** Only this many machines vote and can lead, counted from `firstMember`. Undefined: all of them. */
+  readonly voters?: number | undefined;
 }
 
 export const DEFAULT_METADATA: MetadataConfig = { leaderTimeout: millis(500), electionTime: millis(100) };

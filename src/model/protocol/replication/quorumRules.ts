@@ -23,6 +23,7 @@ import {
   usesRegionalQuorums,
 } from "../config/effectiveConfig.ts";
 import type { ControllerFacts } from "../controller/controller.ts";
+import { listMemberMachines } from "../controller/controllerMembers.ts";
 import type { MetadataFacts } from "../leaderless/metadata.ts";
 import { allMembersOf, initialMembers, type Members, voterSetsOf } from "../membership/membership.ts";
 
@@ -280,13 +281,20 @@ export function leaderlessWriteQuorum(
   return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
 }
 
+/** The votes that the metadata's leader needs, as far as the options tell. */
+function metadataQuorumOf(cluster: ClusterConfig, members: Members): Quorum {
+  if (cluster.metadata?.voters === undefined || cluster.shard !== undefined) return majorityQuorumOf(members);
+  const among = listMemberMachines({ cluster }, members.voters);
+  return [{ among, needed: majorityOf(among.length) }];
+}
+
 function leaderlessRules(config: ClusterConfig, members: Members, { metadata, excluded }: LeaderState): QuorumRules {
   const options = metadataOf(config);
   const connected = metadata?.connectedAfterElection ?? metadata?.connected;
   const hasMetadata = (coordinator: ReplicaId, reachable: Replicas): boolean =>
     options === undefined ||
     (connected?.includes(coordinator) !== false &&
-      meetsQuorum(metadata ? [metadata.majority] : majorityQuorumOf(members), reachable));
+      meetsQuorum(metadata ? [metadata.majority] : metadataQuorumOf(config, members), reachable));
   const listExcluded = (coordinator: ReplicaId, reachable: Replicas): Replicas | undefined =>
     excluded === undefined && options?.excludeAfter !== undefined && hasMetadata(coordinator, reachable)
       ? allMembersOf(members).filter((id) => !reachable.includes(id))
@@ -379,7 +387,9 @@ export function countRequiredReplicas(config: ClusterConfig, voters = config.rep
   if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
   if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
   const reads = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
-  const votes = metadataOf(config) !== undefined && config.shard === undefined ? majorityOf(voters) : 0;
+  // Any replica may be the next to fail, so those without a vote for the metadata add no tolerance.
+  const voting = Math.min(voters, config.metadata?.voters ?? voters);
+  const votes = metadataOf(config) && config.shard === undefined ? voters - voting + majorityOf(voting) : 0;
   return Math.max(copies, findSmallestQuorum(config, reads, voters), votes);
 }
 

@@ -132,7 +132,8 @@ function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Stor
       (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
   );
   const outages = facts.requests && describeWriteOutages(facts.requests, start?.at ?? end.at, end.at);
-  const needsAll = countRequiredReplicas(config, health.total) === health.total;
+  const needsAll =
+    config.metadata?.voters === undefined && countRequiredReplicas(config, health.total) === health.total;
   return {
     sentence: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
     reason: [outages, needsAll ? "Writes need every replica." : ""].join(" ").trim(),

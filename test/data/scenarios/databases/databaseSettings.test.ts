@@ -69,7 +69,7 @@ describe("cluster.settings", () => {
       { preset: "opensearch" },
       { shards: { count: 3, healAfter: "5min" }, actions },
     );
-    expect(own).toMatchObject({ config, commands, warnings: [expect.stringContaining('Set "shards.machines"')] });
+    expect(own).toMatchObject({ config, commands, warnings: [expect.stringContaining('Set "nodes"')] });
     expect(
       compile({ preset: "mongodb", settings: { serverSelectionTimeoutMS: 30_000 } }).config.workload,
     ).toMatchObject({
@@ -161,7 +161,7 @@ describe.each(PRESETS)("the settings of $name", (preset) => {
       "patroni-sync": ["synchronous_mode", "target_session_attrs"],
       "redis-sentinel": ["appendonly"],
       qdrant: ["replication_factor"],
-      weaviate: ["factor"],
+      weaviate: ["factor", "RAFT_BOOTSTRAP_EXPECT"],
       cassandra: ["consistency"],
       mongodb: ["serverSelectionTimeoutMS"],
     };

@@ -91,10 +91,30 @@ describe.each([
     expect(tell(narrated, 1, act("restart", 3))).toMatch(/missing some writes.*holds back writes from the last 30 s/);
   });
 
-  it.each([1, 2, 3])(
-    "claims an outage only while no write succeeds, under random faults with W = %i",
-    (writeQuorum) => {
-      const narrated = start({ writeQuorum }, shards && { ...shards, machines: 5 });
+  it("needs its only voter, and no other node", () => {
+    const narrated = start({ metadata: { voters: 1 } }, shards);
+    const { run } = narrated;
+    const frame = run instanceof InlineRun ? captureRunFrame(run) : captureShardedFrame(run);
+    const members = frame.sharded ? listMachineMembers(frame.sharded) : listReplicaMembers(frame);
+    expect(members.map((one) => describeMember(one).includes("metadata"))).toEqual([true, false, false]);
+    expect(tell(narrated, 15, act("crash", 1))).toMatch(/the metadata needs .1.*no other node.*Restart .1/);
+    expect(tell(narrated, 5, act("restart", 1))).not.toMatch(/refused/);
+    expect(tell(narrated, 15, act("crash", 2), act("crash", 3))).not.toMatch(/refused|stopped/);
+    for (const { strength } of narrated.store.getState().sharded?.shards ?? [])
+      expect(strength).toEqual({ voters: 3, together: 1, needed: 1 });
+  });
+
+  it.each([
+    [1, undefined],
+    [2, undefined],
+    [3, undefined],
+    [2, 1],
+    [3, 1],
+    [1, 2],
+  ])(
+    "claims an outage only while no write succeeds, under random faults with W = %i and %s voters",
+    (writeQuorum, voters) => {
+      const narrated = start({ writeQuorum, metadata: { voters } }, shards && { ...shards, machines: 5 });
       const rng = rngStream(writeQuorum, Stream.faults);
       for (let step = 0; step < 40; step += 1) {
         const id = 1 + nextBelow(rng, shards ? 5 : 3);
@@ -169,4 +189,16 @@ it("forgets a first leader that a smaller cluster lacks", () => {
   expect(
     fitController({ ...config, cluster: { ...config.cluster, replicaCount: 2 } }).cluster.metadata,
   ).not.toHaveProperty("firstMember");
+});
+
+it("predicts that only the side of the only voter can write", () => {
+  const { config, replicas } = start({ metadata: { voters: 1 } }).store.getState();
+  const { cluster } = present(config, "a configuration");
+  expect(describePartitionSide([replicaId(1)], cluster, replicas)).toContain("can write and search");
+  expect(describePartitionSide([2, 3].map(replicaId), cluster, replicas)).toContain("refuses writes");
+  const narrated = start({ metadata: { voters: 1 } }, SHARDS);
+  narrated.store.setState({ supposed: { what: "dies", machine: replicaId(1) } });
+  expect(tell(narrated, 0)).toContain("would have no majority");
+  narrated.store.setState({ supposed: { what: "dies", machine: replicaId(2) } });
+  expect(tell(narrated, 0)).toContain("all shards stay available");
 });

@@ -44,6 +44,10 @@ export function describeGeneralFields(
   const rows = listRows(...(preset?.database.settings.groups ?? []).filter(({ form }) => form === undefined));
   return fields.map((field) => {
     const [label, hint] = [OPTION_LABELS[field], FIELD_HINTS[field]];
+    if (preset && field === "machines")
+      return { field, label: "Nodes", hint: "Machines or pods. More nodes do not add copies." };
+    if (preset && field === "replicas" && preset.database.settings.countShards === undefined)
+      return { field, label, hint: `${hint} Without shards, this is the number of nodes.` };
     const row = rows.find(({ options }) => options.some((path) => path === OPTION_OF_FIELD[field]));
     return { field, label, hint: row === undefined ? hint : `${hint} This is ${row.formula ?? row.name}.` };
   });

@@ -62,10 +62,12 @@ function readFields(reader: FieldReader, group: SettingGroup, before: SettingVal
 export function readSettingFields(
   reader: FieldReader,
   preset: Preset | undefined,
-  config: RunConfig,
+  before: RunConfig,
+  resized: RunConfig,
   requested: SettingValues,
 ): readonly GroupDraft[] {
   return (preset?.database.settings.groups ?? []).flatMap((group) => {
+    const config = group.followsSize ? resized : before;
     const reading = readGroup(group, config, requested);
     if (group.form === undefined || reading === undefined || "none" in reading) return [];
     reader.hideOptions(listMappedOptions(group, config));

@@ -2,6 +2,7 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { MAX_REPLICAS, replicaIds } from "../../../../base/ids.ts";
+import { countUsualNodes } from "../../../../data/scenarios/databases/nodeCount.ts";
 import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../../model/protocol/config/config.ts";
 import { withoutOverloadOptions } from "../../../../model/protocol/overload/overload.ts";
 import {
@@ -14,6 +15,7 @@ import {
 import { fitController } from "../../../store/controller/fitController.ts";
 import { createPatchedRun, restrictNetwork } from "../../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../../store/shards/shardConversion.ts";
+import { type ClusterDraft, presetOfSystem } from "./clusterDraft.ts";
 import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";
 
 export type Purpose = "stage" | "drill";
@@ -72,23 +74,42 @@ function followMachines(before: ClusterSize, size: ClusterSize, limit: number): 
   return Math.max(before.machines, size.replicas, size.zones);
 }
 
+/** The number of nodes that the user has typed, if it is valid. */
+function peekNodes({ typed }: ClusterDraft, purpose: Purpose): number | undefined {
+  const parsed = sizeFormat("machines", purpose).parse(typed.machines?.trim() ?? "");
+  return "value" in parsed ? parsed.value : undefined;
+}
+
+/** Unless they were chosen on purpose, the shards follow a typed number of nodes as the database's default does. */
+function followNodes(before: ClusterSize, replicas: number, draft: ClusterDraft, purpose: Purpose): number {
+  const [nodes, countShards] = [peekNodes(draft, purpose), presetOfSystem(draft.system)?.database.settings.countShards];
+  if (nodes === undefined || countShards === undefined) return before.shards;
+  const isUsual = before.machines === undefined || before.shards === countShards(before.machines, before.replicas);
+  return isUsual ? countShards(nodes, replicas) : before.shards;
+}
+
 export function readSize(
   reader: FieldReader,
   before: ClusterSize,
   usualReplicas: number,
   purpose: Purpose,
+  draft: ClusterDraft,
 ): ClusterSize {
-  const shards = reader.read("shards", before.shards, sizeFormat("shards", purpose));
+  const preset = presetOfSystem(draft.system);
+  const hasNodes = preset?.database.settings.countShards !== undefined;
   const replicas = reader.read("replicas", usualReplicas, sizeFormat("replicas", purpose));
+  const shards = reader.read("shards", followNodes(before, replicas, draft, purpose), sizeFormat("shards", purpose));
   const zones = reader.read("zones", before.zones, sizeFormat("zones", purpose));
   const size = { shards, replicas, zones, machines: undefined };
   // A scenario file can describe a single shard on several machines.
-  if (shards === 1 && (before.machines === undefined || before.shards > 1)) {
+  const isWhole = shards === 1 && (before.machines === undefined || before.shards > 1);
+  const nodes = isWhole && hasNodes ? countUsualNodes(preset, replicas) : undefined;
+  if (isWhole && (nodes === undefined || reader.read("machines", nodes, sizeFormat("machines", purpose)) === nodes)) {
     const problem = `Each zone needs a replica. Enter at most ${plural(replicas, "zone")}, or at least ${zones} replicas.`;
     if (zones > replicas && reader.problems.shards === undefined) reader.refuse("zones", "replicas", problem);
     return size;
   }
-  const usual = followMachines(before, size, limitOf("machines", purpose));
+  const usual = nodes ?? followMachines(before, size, limitOf("machines", purpose));
   const machines = reader.read("machines", usual, sizeFormat("machines", purpose));
   if (machines < replicas) {
     const problem = `Each replica of a shard needs its own machine. Enter at least ${replicas} machines, or fewer replicas.`;

@@ -162,15 +162,21 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
     old,
     keepsSettings ? old.replicas : (preset?.cluster.replicas ?? old.replicas),
     purpose,
+    draft,
   );
-  const lockable = old.machines === undefined ? (["shards"] as const) : (["shards", "zones", "machines"] as const);
+  const lockable =
+    old.machines === undefined ? (["shards", "machines"] as const) : (["shards", "zones", "machines"] as const);
   const locked = lockable.find((field) => size[field] !== old[field]);
   if (shardingLock !== undefined && locked !== undefined) reader.refuse(locked, locked, shardingLock);
 
   const converted = changeSystem(before, first, draft);
   const { file: plain, given } = expandSettings(scenarioOfSetup(initial));
-  const groups = readSettingFields(reader, preset, converted, { ...(keepsSettings && given), ...preset?.selectedBy });
-  const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
+  const sized = changeSize(converted, size);
+  const groups = readSettingFields(reader, preset, converted, sized, {
+    ...(keepsSettings && given),
+    ...preset?.selectedBy,
+  });
+  const resized = readQuorums(reader, draft, converted, sized);
   const searched = keepsSettings && before.shards ? resized : followShardSearches(resized, draft);
   const keepsDelay = keepsSettings && supports("healing", before);
   const timed = readTimings(

@@ -4,6 +4,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { type Address, isClient, type ReplicaId, replicaId } from "../../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { usesRegionalQuorums } from "../../../../model/protocol/config/effectiveConfig.ts";
+import { listMemberMachines } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { supposeController, supposeMetadata } from "../../../../model/protocol/controller/controllerPrediction.ts";
 import type { ShardFrame } from "../../../../model/protocol/frame.ts";
 import {
@@ -63,7 +64,8 @@ const describeLeaderlessSide: DescribeSide = (config, rules, { running, storing 
   const canRead = running.some((id) => rules.canRead(id, running));
   const needsCopies = `a write needs ${describeSize(config.writeQuorum)}`;
   const needsAnswers = `a search needs ${describeSize(config.readQuorum)}`;
-  if (config.metadata && running.length < countVotesToElect(config.replicaCount))
+  const voting = listMemberMachines({ cluster: config }, rules.membershipQuorum()[0]?.among);
+  if (config.metadata && running.filter((id) => voting.includes(id)).length < countVotesToElect(voting.length))
     return `${canRead ? "can search, but" : "cannot search, and"} refuses writes without a majority for the metadata`;
   if (running.some((id) => rules.canAcknowledge(id, running, storing))) {
     return canRead ? "can write and search" : `can write, but ${needsAnswers}`;

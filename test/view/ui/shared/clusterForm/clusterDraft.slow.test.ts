@@ -1,9 +1,12 @@
 // The cluster form's logic: a draft gives a setup that runs, or a problem on a field.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PRESETS } from "../../../../../src/data/databases/presets.ts";
 import { checkSetup, configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
+import { presetOfSetup } from "../../../../../src/data/drill/setupChanges.ts";
+import { countUsualNodes } from "../../../../../src/data/scenarios/databases/nodeCount.ts";
 import { MODE_DISPLAY_ORDER } from "../../../../../src/view/narration/replication/replicationModeText.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { sizeOf } from "../../../../../src/view/ui/shared/clusterForm/changeSize.ts";
@@ -94,7 +97,9 @@ describe("any draft", () => {
       expect(setup === undefined).toBe(Object.keys(problems).length > 0);
       if (setup === undefined) return;
       expect(checkSetup(setup).ok).toBe(true);
-      expect(sizeOf(configOfSetup(setup))).toEqual({
+      const [size, preset] = [sizeOf(configOfSetup(setup)), presetOfSetup(setup)];
+      const nodes = preset?.database.settings.countShards && countUsualNodes(preset, size.replicas);
+      expect({ ...size, machines: size.machines ?? nodes }).toEqual({
         shards: Number(texts.shards) || 1,
         replicas: Number(texts.replicas),
         zones: Number(texts.zones) || 1,

@@ -24,6 +24,31 @@ describe("a draft", () => {
     });
   });
 
+  it("takes a database's nodes separately from its copies, and follows them with its shards", () => {
+    const qdrant: ClusterSetup = { cluster: { preset: "qdrant" } };
+    expect(edit(qdrant, {}).texts).toMatchObject({ machines: "3", replicas: "2", shards: "1" });
+    expect(edit(qdrant, { machines: "4" }).setup?.shards).toEqual({ count: 4, machines: 4 });
+    expect(edit(qdrant, { machines: "4", shards: "2" }).setup?.shards).toEqual({ count: 2, machines: 4 });
+    expect(edit(qdrant, { machines: "1" }).problems.machines).toContain("at least 2");
+    expect(edit({ cluster: { preset: "opensearch" } }, { machines: "3" }).setup?.shards).toEqual({
+      count: 1,
+      machines: 3,
+    });
+  });
+
+  it("lets every Weaviate node vote, unless the voters were chosen", () => {
+    const weaviate: ClusterSetup = { cluster: { preset: "weaviate" } };
+    for (const replicas of [2, 5])
+      expect(edit(weaviate, { replicas: `${replicas}` }).setup).toEqual({ cluster: { preset: "weaviate", replicas } });
+    const single: ClusterSetup = {
+      cluster: { preset: "weaviate", settings: { nodes: 3, factor: 1, RAFT_BOOTSTRAP_EXPECT: 1 } },
+    };
+    expect(edit(single, { machines: "5" }).setup).toEqual({
+      cluster: { preset: "weaviate", replicas: 1, settings: { RAFT_BOOTSTRAP_EXPECT: 1 } },
+      shards: { count: 5, machines: 5 },
+    });
+  });
+
   it("shows a preset's restart time only for the drill, where the usual default can replace it", () => {
     const initial: ClusterSetup = { cluster: { preset: "opensearch" } };
     expect(edit(initial, {}).texts.restartTime).toBe("1 s");

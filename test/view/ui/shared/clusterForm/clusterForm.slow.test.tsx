@@ -44,6 +44,7 @@ it("says how far a preset can be trusted, and shows only the fields that apply",
   await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "OpenSearch (Elasticsearch)");
   expect(form.getByText(/^Writes matched real servers.* \d of 3 new ones/)).toBeVisible();
   expect(form.getByRole("textbox", { name: "Replicas" })).toHaveAccessibleDescription(/number_of_replicas \+ 1/);
+  expect(form.getByRole("textbox", { name: "Nodes" })).toHaveValue("2");
   for (const name of ["Machines", "Write quorum W"]) expect(form.queryByRole("textbox", { name })).toBeNull();
   expect(form.queryByRole("combobox", { name: "Failover" })).toBeNull();
 });

@@ -29,6 +29,11 @@ function withTime(options: MetadataConfig, name: (typeof FIELDS)[number]["name"]
   return excludeAfter ? { ...others, excludeAfter } : others;
 }
 
+function describeVoters(voters: number | undefined): string {
+  if (voters === 1) return "Only one machine votes, so it is always the leader for the schema.";
+  return `A majority of ${voters ? `up to ${voters} voting` : "the"} machines elects a leader for the schema.`;
+}
+
 function MetadataForm({ applied }: { readonly applied: MetadataConfig | undefined }): ReactNode {
   const services = useServices();
   const [{ original, options }, setDraft] = useState({ original: applied, options: applied });
@@ -44,7 +49,7 @@ function MetadataForm({ applied }: { readonly applied: MetadataConfig | undefine
     <form className="rows one-column" onSubmit={submit} noValidate>
       <SwitchField
         label="Writes need metadata"
-        note="A majority of the machines elects a leader for the schema. A replica that cannot reach that leader refuses writes."
+        note={`${describeVoters(options?.voters)} A replica that cannot reach that leader refuses writes.`}
         on={options !== undefined}
         onChange={(on) => setDraft({ original, options: on ? (applied ?? DEFAULT_METADATA) : undefined })}
       />
