@@ -5,11 +5,12 @@ import { removeControlCharacters } from "../data/controlCharacters.ts";
 import { formatDrillMarkdown } from "../data/drill/drillMarkdown.ts";
 import { planDrill } from "../data/drill/drillPlan.ts";
 import type { DrillTable, TrialRunner } from "../data/drill/drillTypes.ts";
+import { formatDrillBrief } from "./drill/drillBrief.ts";
 import { buildDrillClusters } from "./drill/drillColumns.ts";
-import { listExceededLimits } from "./drill/drillLimits.ts";
+import { hasLimit, listExceededLimits } from "./drill/drillLimits.ts";
 import { DRILL_HELP, type DrillRequest, readDrillOptions } from "./drill/drillOptions.ts";
 import { buildDrillReport } from "./drill/drillReport.ts";
-import { formatDrillSummary } from "./drill/drillSummary.ts";
+import { formatDrillSummary, SUGGEST_HINT } from "./drill/drillSummary.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
 import { runCommand, warn } from "./exit.ts";
@@ -34,16 +35,24 @@ async function runOnAllCores(plan: DrillTable, request: DrillRequest): Promise<D
   try {
     return await withProcessPool((pool: ProcessPool<"drill">) => {
       const runner: TrialRunner = { run: (task, signal) => pool.run({ kind: "drill", task }, signal) };
-      return executeDrill(plan, request, runner, showProgress);
+      // A program or a build reads no advice, and should not wait for it.
+      const remedy = request.format !== "json" && !hasLimit(request);
+      return executeDrill(plan, { ...request, remedy }, runner, showProgress);
     });
   } finally {
     showProgress("");
   }
 }
 
-function formatOutput({ format }: DrillRequest, outcome: DrillOutcome, report: DrillReport): string {
+function formatOutput(
+  { format, details, suggest }: DrillRequest,
+  outcome: DrillOutcome,
+  report: DrillReport,
+  exceeded: readonly string[],
+): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
-  if (format === "text") return formatDrillSummary(outcome);
+  if (format === "text")
+    return details ? formatDrillSummary(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest);
   const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }
@@ -55,12 +64,14 @@ async function main(args: readonly string[]): Promise<number> {
   warn(listWarnings(plan).map(removeControlCharacters));
   const outcome = await runOnAllCores(plan, request);
   const report = buildDrillReport(outcome);
-  process.stdout.write(formatOutput(request, outcome, report));
   const exceeded = listExceededLimits(report, request).map(removeControlCharacters);
-  if (exceeded.length === 0) return 0;
-  if (request.format === "text") console.log(["\nFAILED (exit code 3)", ...exceeded].join("\n  "));
-  else console.error(exceeded.join("\n"));
-  return 3;
+  process.stdout.write(formatOutput(request, outcome, report, exceeded));
+  if (request.format !== "text") {
+    // Only in a terminal, because a program may take any line on stderr for a problem.
+    if (process.stderr.isTTY && outcome.suggestions.length === 0) console.error(SUGGEST_HINT);
+    for (const line of exceeded) console.error(line);
+  }
+  return exceeded.length === 0 ? 0 : 3;
 }
 
 await runCommand(DRILL_HELP, main);

@@ -113,8 +113,18 @@ describe("replicascope drill", () => {
   it("prints a table for the default cluster, and the exceeded limits below it", async () => {
     const { code, out, err } = await runCommand("drill", ["--seeds", "1", "--max-outage", "10ms"]);
     expect({ code, err }).toEqual({ code: 3, err: "" });
+    expect(out).toContain("No change was tried. Add --suggest");
     expect(out).toContain(FAILURES["rolling-restart"].name.title);
     expect(out).toMatch(/FAILED \(exit code 3\)\n {2}.*: leader-crash: writes stopped for .* --max-outage is 0.01 s/);
+  });
+
+  it.each([
+    [[], /^Change +Set mode to quorum/m],
+    [["--details"], /: causes\n.*: changes that help\n {2}Set mode to quorum/s],
+    [["--markdown"], /\*\*What to change:\*\* Set mode to quorum.*: causes\n/s],
+  ])("tries a remedy without being asked: %j", async (format, remedy) => {
+    const { out } = await runCommand("drill", ["--set=cluster.mode=async", "--seeds=1", ...format]);
+    expect(out).toMatch(remedy);
   });
 
   it("fits four clusters into 100 columns", async () => {
@@ -127,7 +137,7 @@ describe("replicascope drill", () => {
     const file = save("titled", { ...BASE, title: "Shop\u001b[2J\u202edb", actions: [{ at: "1s", do: "heal" }] });
     const { code, out, err } = await runCommand("drill", [file, "--seeds=1", "--max-lost=0", ...format]);
     expect(code).toBe(0);
-    expect(out).toMatch(format.length === 0 ? /^Failure +Shop/m : /^\|.*\| Shop/m);
+    expect(out).toMatch(format.length === 0 ? /^Tested +Shop/m : /^\|.*\| Shop/m);
     expect(out.replaceAll("\n", "")).not.toMatch(/[\p{Cc}\u202e]/u);
     expect(err).toMatch(/^Warning: The drill runs its own failures, and ignores the scenario's "actions"\.[^\n]*\n$/);
   });

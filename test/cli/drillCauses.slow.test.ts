@@ -68,7 +68,7 @@ it("gives the same in the library, and refuses an option that is no flag", async
 });
 
 it.each([[[]], [["--markdown"]]])("shows the same causes and suggestions as text with %j", async (flags) => {
-  const { out } = await runCommand("drill", [...ASYNC, "--suggest", ...flags]);
+  const { out } = await runCommand("drill", [...ASYNC, "--suggest", "--details", ...flags]);
   const text = out.replaceAll("\\", "").replace(/\s+/g, " ");
   for (const { cause, suggestions = [] } of failuresOf(await runSuggesting())) {
     expect(text).toContain(cause ?? "");

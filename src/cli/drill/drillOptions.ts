@@ -4,6 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import { PRESETS, type Preset, presetNamed } from "../../data/databases/presets.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, MAX_SHARDS_FOR_DEFAULT_SEEDS } from "../../data/drill/drillPlan.ts";
 import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
+import { MAX_SHARDS_FOR_REMEDY } from "../../data/drill/suggestions/remedy.ts";
 import type { SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { ACCEPTED_PRESETS, adviseOnPreset } from "../../data/scenarios/databases/presetName.ts";
 import { listSettingNames } from "../../data/scenarios/databases/settingNames.ts";
@@ -36,6 +37,8 @@ export interface DrillRequest extends SearchChoices, DrillLimits {
   /** Undefined if the size of the clusters decides. */
   readonly seeds: number | undefined;
   readonly format: "text" | "json" | "markdown";
+  /** Makes the text complete, as the other formats always are. */
+  readonly details: boolean;
 }
 
 export const DRILL_OPTIONS = {
@@ -51,8 +54,9 @@ export const DRILL_OPTIONS = {
     about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
     default: `${DEFAULT_DRILL_SEEDS}, or 1 above ${MAX_SHARDS_FOR_DEFAULT_SEEDS} shards`,
   },
+  details: { about: "print every note, warning, assumption and cause, instead of the short summary" },
   suggest: {
-    about: "also try changes for each failure that does harm, and list those that help, with their price",
+    about: "try changes for every failure that does harm, and list those that help, with their price",
   },
   "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
   "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
@@ -85,7 +89,8 @@ const CALL = formatInvocation("drill");
 export const DRILL_HELP = formatHelpPage({
   usage: `${CALL} [SCENARIO] [options]`,
   about: [
-    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes, failed searches and wrong answers that clients see, with their causes.",
+    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes, failed searches and wrong answers that clients see.",
+    `The drill then tries changes for the worst failure, and shows the best. It skips that with --json, a limit, several clusters or more than ${MAX_SHARDS_FOR_REMEDY} shards; use --suggest there.`,
     `SCENARIO is a scenario file or a built-in name. It supplies the cluster, shards, network and workload, and its actions are ignored. Without it, the drill starts from the default cluster. Every combination of the --preset and --set values is one column, up to ${MAX_CLUSTERS}.`,
   ].join("\n\n"),
   groups: [{ heading: "Options", options: DRILL_OPTIONS }],
@@ -104,7 +109,7 @@ export const DRILL_HELP = formatHelpPage({
       ["Failures", [FAILURE_IDS.join(", ")]],
     ]),
     "",
-    "Database settings for --set (cluster.replicas is the number of copies, including the leader)",
+    "Database settings for --set (nodes counts servers or pods, and cluster.replicas counts copies)",
     ...layOutLabelled(
       groupBy(PRESETS, ({ database }) => database.name).map(([first]) => [
         `  ${[first.name, first.alias?.toLowerCase() ?? []].flat().join(", ")}`,
@@ -188,6 +193,7 @@ export function toDrillRequest(
     combinations: parseCombinations(values.set, presets),
     seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS),
     suggest: values.suggest ?? false,
+    details: values.details ?? false,
     findLoss: values["find-loss"] ?? false,
     diskLoss: values["disk-loss"] ?? false,
     format: values.json ? "json" : values.markdown ? "markdown" : "text",

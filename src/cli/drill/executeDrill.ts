@@ -8,7 +8,9 @@ import { formatSearchProgress } from "../../data/drill/lossSearchText.ts";
 import { runDrill } from "../../data/drill/runDrill.ts";
 import { isBadCell } from "../../data/drill/suggestions/compareCells.ts";
 import { findSuggestions } from "../../data/drill/suggestions/findSuggestions.ts";
+import { findRemedy, findRemedyColumn } from "../../data/drill/suggestions/remedy.ts";
 import type { SuggestionSearch } from "../../data/drill/suggestions/suggestionTypes.ts";
+import { findWorstFailure } from "../../data/drill/worstFailure.ts";
 
 /** Enough for every change of one cluster with dozens of seeds. A result takes a few kB. */
 const MAX_REMEMBERED_TRIALS = 20_000;
@@ -18,13 +20,15 @@ export interface SearchChoices {
   /** Implies `findLoss`. */
   readonly diskLoss: boolean;
   readonly suggest: boolean;
+  /** Without `suggest`, tries changes for the worst failure of a single, small cluster. */
+  readonly remedy?: boolean;
 }
 
 export interface DrillOutcome {
   readonly table: DrillTable;
   /** One for each column, or empty if no search was requested. */
   readonly searches: readonly LossSearch[];
-  /** One for each column, or empty if no suggestions were requested. */
+  /** One for each column, or empty if no changes were tried. */
   readonly suggestions: readonly ColumnSuggestions[];
 }
 
@@ -56,11 +60,11 @@ async function suggestForColumn(
 
 export async function executeDrill(
   plan: DrillTable,
-  { findLoss, diskLoss, suggest }: SearchChoices,
+  { findLoss, diskLoss, suggest, remedy }: SearchChoices,
   workers: TrialRunner,
   onProgress?: (text: string) => void,
 ): Promise<DrillOutcome> {
-  const runner = suggest ? rememberResults(workers) : workers;
+  const runner = suggest || remedy ? rememberResults(workers) : workers;
   const table = await runDrill(plan, runner, ({ finishedRuns, totalRuns }) =>
     onProgress?.(`${finishedRuns} of ${totalRuns} runs`),
   );
@@ -71,7 +75,12 @@ export async function executeDrill(
     const reportSearch = (search: LossSearch): void => {
       if (search.status === "searching") report(formatSearchProgress(search.level));
     };
+    const worst = findWorstFailure(column);
     if (suggest) suggestions.push(await suggestForColumn(column, table.seeds, runner, report));
+    else if (remedy && worst !== undefined && column === findRemedyColumn(table)) {
+      onProgress?.(`trying changes for ${worst}`);
+      suggestions.push(new Map([[worst, await findRemedy(column, worst, table.seeds, runner)]]));
+    }
     if (findLoss || diskLoss) searches.push(await findShortestLoss(column, diskLoss, runner, reportSearch));
   }
   return { table, searches, suggestions };

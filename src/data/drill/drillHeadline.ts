@@ -91,7 +91,7 @@ function describeFindings(finding: SearchFinding, all: readonly RankedFinding[])
 }
 
 /** A clause on the worst finding of one cell. */
-export function describeWorstSearches(result: CellResult): string {
+export function describeSearchHarm(result: CellResult): string {
   const [worst] = listFindings(result.searches);
   if (worst === undefined) return "searches are correct";
   const { note } = describeSearches(result);

@@ -3,12 +3,14 @@
 import { listSettings, type NamedSetting } from "../databases/equivalentSettings.ts";
 import { escapeMarkdown, formatMarkdownCode, formatMarkdownTable } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
+import { drawConclusion } from "./conclusion.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
 import type { DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { type ColumnSuggestions, listExplanations, type TextItem } from "./explanationText.ts";
 import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
+import { formatChange } from "./suggestions/suggestionText.ts";
 import { listFailureRows, type Phrase } from "./textTable.ts";
 
 interface MarkdownOptions {
@@ -52,6 +54,16 @@ function formatListBlock(title: string, items: readonly string[]): readonly stri
 function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): string {
   const sentences = listColumnSentences(describeColumn(column, all));
   return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}`;
+}
+
+function formatConclusion(column: DrillColumn, suggestions: ColumnSuggestions | undefined): readonly string[] {
+  const conclusion = drawConclusion(column);
+  if (conclusion === undefined) return [];
+  const { failure, text, isOnlyReal } = conclusion;
+  const best = isOnlyReal ? undefined : suggestions?.get(failure)?.suggestions[0];
+  const remedy =
+    best && ` **What to change:** ${escapeMarkdown(formatChange(best.change))}. Its gain and price follow the table.`;
+  return [`**Worst result of ${escapeMarkdown(column.name)}:** ${escapeMarkdown(text)}${remedy ?? ""}`];
 }
 
 function formatItem({ title, flags, lines, caveats = [] }: TextItem): string {
@@ -101,6 +113,7 @@ export function formatDrillMarkdown(
   const blocks = [
     "## Failover drill",
     `Simulated with Replicascope. ${escapeMarkdown(`${headline} ${detail}`)}`,
+    ...(finishedRuns < totalRuns ? [] : columns.flatMap((column, at) => formatConclusion(column, suggestions[at]))),
     columns.map((column) => formatOverview(column, columns)).join("\n"),
     ...(finishedRuns < totalRuns
       ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]

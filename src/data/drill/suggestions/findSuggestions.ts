@@ -13,8 +13,8 @@ import type { DrillColumn, FaultTimes, StallTask, TrialRunner } from "../drillTy
 import type { FailureId } from "../failures.ts";
 import { runColumn } from "../runDrill.ts";
 import { compareCells, findResult } from "./compareCells.ts";
-import { gradeDamage } from "./compareSearches.ts";
 import { isGain } from "./differences.ts";
+import { findDamage } from "./lastingDamage.ts";
 import { listChanges } from "./listChanges.ts";
 import { listGains, rankSuggestions } from "./rankSuggestions.ts";
 import type { Change, StallPrice, Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
@@ -34,7 +34,14 @@ function listProblems(column: DrillColumn | undefined, failure: FailureId): read
   if (result === undefined) return [];
   const { recovery, outageSeconds, wrongSeconds, agreementSeconds } = result.searches;
   const figures = [result.lostWrites, outageSeconds, wrongSeconds, agreementSeconds];
-  return [result.hasOutage, result.recovery, recovery, gradeDamage(result), ...figures.map(({ max }) => max === 0)];
+  return [
+    result.hasOutage,
+    result.recovery,
+    recovery,
+    findDamage(result),
+    result.searches.wrongUntilRepair,
+    ...figures.map(({ max }) => max === 0),
+  ];
 }
 
 function pickFaultTimes({ faultLength, quickRestartTime }: FaultTimes): FaultTimes {
@@ -112,6 +119,7 @@ export async function findSuggestions(
   seeds: number,
   runner: TrialRunner,
   onProgress?: (search: SuggestionSearch) => void,
+  maxSuggestions?: number,
 ): Promise<SuggestionSearch> {
   const plan = planColumn(column);
   const changes = listChanges(plan);
@@ -119,7 +127,10 @@ export async function findSuggestions(
   const helps = (suggestion?: Suggestion): boolean =>
     suggestion !== undefined && listGains(suggestion, failure).length > 0;
   const summarize = (): SuggestionSearch => ({
-    suggestions: rankSuggestions(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure),
+    suggestions: rankSuggestions(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure).slice(
+      0,
+      maxSuggestions,
+    ),
     tried: changes.map((change) => ({
       title: change.title,
       verdict: helps(latest.get(change)) ? "helps" : latest.has(change) ? "noGain" : "pending",

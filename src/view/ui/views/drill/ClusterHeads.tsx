@@ -3,7 +3,6 @@ import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
 import { describeColumn } from "../../../../data/drill/drillAssumptions.ts";
 import type { DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 
@@ -59,20 +58,6 @@ export function ClusterFacts({ columns, onEdit, onRemove }: ColumnsProps): React
           </td>
         );
       })}
-    </tr>
-  );
-}
-
-/** Unlike the other facts, these precede the results even on a phone. */
-export function KeyAssumptions({ columns }: Pick<ColumnsProps, "columns">): ReactNode {
-  const assumptions = columns.map(({ setup }) => presetOfSetup(setup)?.keyAssumption);
-  if (assumptions.every((text) => text === undefined)) return null;
-  return (
-    <tr className="drill-facts small quiet">
-      <td className="drill-corner" />
-      {assumptions.map((text, index) => (
-        <td key={index}>{text}</td>
-      ))}
     </tr>
   );
 }

@@ -4,6 +4,7 @@ import { groupBy } from "../../../../base/groupBy.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod } from "../../../../data/drill/drillAssumptions.ts";
 import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
 import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
+import { compareWithDefaults } from "../../../../data/drill/vendorDefaults.ts";
 
 function Points({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (
@@ -17,11 +18,13 @@ function Points({ lines }: { readonly lines: readonly string[] }): ReactNode {
 
 export function DrillNotes({ table, isFolded }: { readonly table: DrillTable; readonly isFolded: boolean }): ReactNode {
   const { columns } = table;
-  const texts = columns.map((column) => ({
-    ...describeColumn(column, [column]),
-    name: column.name,
-    preset: presetOfSetup(column.setup),
-  }));
+  const texts = columns.map((column) => {
+    const text = describeColumn(column, [column]);
+    // The table's head has these.
+    const { sentences } = compareWithDefaults(column.setup);
+    const assumptions = text.assumptions.filter((note) => !sentences.includes(note));
+    return { ...text, assumptions, name: column.name, preset: presetOfSetup(column.setup) };
+  });
   const isShared = (note: string): boolean => texts.every(({ assumptions }) => assumptions.includes(note));
   const own = texts.flatMap(({ name, assumptions }) => {
     const notes = assumptions.filter((note) => !isShared(note));

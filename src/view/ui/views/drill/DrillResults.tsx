@@ -17,6 +17,7 @@ import { DrillNotes } from "./DrillNotes.tsx";
 import { DrillProgress } from "./DrillProgress.tsx";
 import { getDrillSession } from "./drillSession.ts";
 import type { Searches, Work } from "./drillState.ts";
+import { Remedy } from "./Remedy.tsx";
 import { ResultsTable } from "./ResultsTable.tsx";
 
 interface DrillResultsProps {
@@ -106,6 +107,7 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
         data-aside={hasAside ? "" : undefined}
         data-selected={selected === undefined ? undefined : ""}
       >
+        {hasAside && selected !== undefined ? null : <Remedy work={work} />}
         <ResultsTable
           table={table}
           searches={searches}

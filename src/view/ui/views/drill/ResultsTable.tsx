@@ -6,12 +6,13 @@ import { FAILURE_IDS } from "../../../../data/drill/failures.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { CellDetail } from "./CellDetail.tsx";
-import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels, KeyAssumptions } from "./ClusterHeads.tsx";
+import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels } from "./ClusterHeads.tsx";
 import { identifyCell } from "./cellSelection.ts";
 import { getDrillSession } from "./drillSession.ts";
 import { type Searches, type SelectedCell, searchKey } from "./drillState.ts";
 import { LossSearchCell } from "./LossSearchCell.tsx";
 import { ResultCell } from "./ResultCell.tsx";
+import { VendorDefaults } from "./VendorDefaults.tsx";
 import { fitsStage } from "./watchTrial.ts";
 import "./resultsTable.css";
 
@@ -40,7 +41,7 @@ export function ResultsTable({
       <thead>
         <ClusterNames columns={columns} onEdit={actions.onEdit} />
         {isPhone ? null : facts}
-        <KeyAssumptions columns={columns} />
+        <VendorDefaults columns={columns} />
         <FigureLabels count={columns.length} />
       </thead>
       <tbody>

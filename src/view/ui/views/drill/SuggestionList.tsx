@@ -2,11 +2,9 @@
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import { hasManyShards, MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
-import type { ClusterSetup, DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { hasManyShards } from "../../../../data/drill/drillPlan.ts";
+import type { DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -18,10 +16,11 @@ import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";
-import { withCluster } from "./clusterList.ts";
-import { getDrillSession } from "./drillSession.ts";
+import { findPlace, withCluster } from "./clusterList.ts";
+import { getDrillSession, type SuggestionPurpose } from "./drillSession.ts";
 import { type SelectedCell, suggestionKey, type Work } from "./drillState.ts";
 
+const BUTTON_LABELS = { existing: "Show its column", last: "Replace the last column", new: "Add as a column" } as const;
 const VERDICTS = { pending: "not tried yet", helps: "helps", noGain: "does not help here" } as const;
 
 interface SuggestionListProps {
@@ -32,33 +31,34 @@ interface SuggestionListProps {
 
 interface SuggestionItemProps extends Omit<SuggestionListProps, "column"> {
   readonly suggestion: Suggestion;
+  readonly Title?: "h4" | "h5";
 }
 
-/** One setup may spell out a value that the other takes from its preset. */
-function isSameCluster(a: ClusterSetup, b: ClusterSetup): boolean {
-  return a.cluster?.preset === b.cluster?.preset && deepEqual(configOfSetup(a), configOfSetup(b));
-}
-
-function SuggestionItem({ table: { columns }, selected, suggestion }: SuggestionItemProps): ReactNode {
+export function SuggestionItem({
+  table: { columns },
+  selected,
+  suggestion,
+  Title = "h5",
+}: SuggestionItemProps): ReactNode {
   const drill = getDrillSession(useServices());
   const { title, detail, plan, caveats } = suggestion.change;
   const [gain, ...others] = describeGain(suggestion, selected.failure);
   const price = describePrice(suggestion);
-  const existing = columns.findIndex(({ tested }) => isSameCluster(tested, plan.tested));
-  const isFull = columns.length === MAX_DRILL_CLUSTERS;
-  const target = { ...selected, column: existing >= 0 ? existing : Math.min(columns.length, MAX_DRILL_CLUSTERS - 1) };
+  const place = findPlace(columns, plan.setup);
+  const target = { ...selected, column: place.index };
   const compare = (): void => {
     flushSync(() => {
-      if (existing < 0) drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
+      if (place.kind !== "existing")
+        drill.setClusters(withCluster(columns, target.column, { name: "", setup: plan.setup }));
       drill.select(target);
     });
     document.getElementById(identifyCell(target))?.focus();
   };
   return (
     <li className="drill-suggestion">
-      <h5 className="strong breaks">
+      <Title className="strong breaks">
         {title} {detail === undefined ? null : <span className="plain quiet">{detail}</span>}
-      </h5>
+      </Title>
       <dl>
         <dt>Gain</dt>
         <dd>
@@ -78,7 +78,7 @@ function SuggestionItem({ table: { columns }, selected, suggestion }: Suggestion
         ))}
       </dl>
       <Button onClick={compare}>
-        {existing >= 0 ? "Show its column" : isFull ? "Replace the last column" : "Add as a column"}
+        {BUTTON_LABELS[place.kind]}
         <span className="only-read">: {title}</span>
       </Button>
     </li>
@@ -92,6 +92,34 @@ function describeStatus(work: Work<SuggestionSearch>): string {
   if (work.status === "running")
     return tried.length === 0 ? "Trying changes…" : `Trying ${plural(tried.length, "change")}…`;
   return suggestions.length === 0 ? describeNoSuggestion(work.value) : "";
+}
+
+interface SuggestionStatusProps {
+  readonly work: Work<SuggestionSearch>;
+  readonly column: DrillColumn;
+  readonly purpose: SuggestionPurpose;
+}
+
+export function SuggestionStatus({ work, column, purpose }: SuggestionStatusProps): ReactNode {
+  const drill = getDrillSession(useServices());
+  const { status } = work;
+  const { suggestions } = work.value;
+  return (
+    <p className="small">
+      <span role="status">
+        {describeStatus(work)}
+        {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
+        {status === "complete" && suggestions.length > 0 ? (
+          <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
+        ) : null}
+      </span>{" "}
+      {status === "complete" ? null : (
+        <LinkButton onPress={() => (status === "running" ? drill.cancelSuggestions(purpose) : drill.suggest(purpose))}>
+          {status === "running" ? "Stop trying" : "Continue trying"}
+        </LinkButton>
+      )}
+    </p>
+  );
 }
 
 export function SuggestionList({ table, column, selected }: SuggestionListProps): ReactNode {
@@ -118,20 +146,7 @@ export function SuggestionList({ table, column, selected }: SuggestionListProps)
           ))}
         </ul>
       )}
-      <p className="small">
-        <span role="status">
-          {describeStatus(work)}
-          {status === "running" && hasManyShards(column) ? " With this many shards, that takes many minutes." : null}
-          {status === "complete" && suggestions.length > 0 ? (
-            <span className="only-read">Found {plural(suggestions.length, "change")}.</span>
-          ) : null}
-        </span>{" "}
-        {status === "complete" ? null : (
-          <LinkButton onPress={() => (status === "running" ? drill.cancelSuggestions() : drill.suggest())}>
-            {status === "running" ? "Stop trying" : "Continue trying"}
-          </LinkButton>
-        )}
-      </p>
+      <SuggestionStatus work={work} column={column} purpose="selection" />
       {status !== "complete" || tried.length === 0 ? null : (
         <details className="small quiet">
           <summary>

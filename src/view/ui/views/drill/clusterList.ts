@@ -1,6 +1,10 @@
 /** Adds and replaces the table's clusters, and keeps their names distinct. */
+
+import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
-import type { ClusterSetup, DrillCluster } from "../../../../data/drill/drillTypes.ts";
+import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
+import { MAX_DRILL_CLUSTERS, planColumn } from "../../../../data/drill/drillPlan.ts";
+import type { ClusterSetup, DrillCluster, DrillColumn } from "../../../../data/drill/drillTypes.ts";
 import { configWithoutVectors, presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { chooseDistinctName, nameSetup } from "../../../../data/drill/setupText.ts";
 
@@ -18,6 +22,26 @@ function nameAmong(setup: ClusterSetup, others: readonly DrillCluster[]): string
         presetOfSetup(other.setup)?.database === presetOfSetup(setup)?.database && count(other.setup) !== count(setup),
     );
   return isResized ? `${name}, ${plural(count(setup), "replica")}` : name;
+}
+
+interface Place {
+  readonly kind: "existing" | "new" | "last";
+  readonly index: number;
+}
+
+/** The column that has this cluster, or else a new one. A full table gives up its last column. */
+export function findPlace(columns: readonly DrillColumn[], setup: ClusterSetup): Place {
+  const { tested } = planColumn({ name: "", setup });
+  // One setup may spell out a value that the other takes from its preset.
+  const index = columns.findIndex(
+    (column) =>
+      column.tested.cluster?.preset === tested.cluster?.preset &&
+      deepEqual(configOfSetup(column.tested), configOfSetup(tested)),
+  );
+  if (index >= 0) return { kind: "existing", index };
+  return columns.length < MAX_DRILL_CLUSTERS
+    ? { kind: "new", index: columns.length }
+    : { kind: "last", index: MAX_DRILL_CLUSTERS - 1 };
 }
 
 /** Puts `cluster` at `index`, which may be one past the end. An empty name becomes the setup's default name. */

@@ -7,17 +7,47 @@ import { createLossSearch, findShortestLoss } from "../../../../data/drill/lossS
 import { runDrill } from "../../../../data/drill/runDrill.ts";
 import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
 import { findSuggestions, NO_SUGGESTIONS_YET } from "../../../../data/drill/suggestions/findSuggestions.ts";
+import { findRemedy, findRemedyColumn } from "../../../../data/drill/suggestions/remedy.ts";
+import type { SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
+import { findWorstFailure } from "../../../../data/drill/worstFailure.ts";
 import { createTrialStorage } from "../../../storage/trialStorage.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { CachedTrials } from "./cachedTrials.ts";
 import { followSelection, validateSelection } from "./cellSelection.ts";
-import { Computations } from "./computations.ts";
+import { type Computation, Computations } from "./computations.ts";
 import { type DrillState, type SelectedCell, searchKey, suggestionKey } from "./drillState.ts";
 import { trackShownDrill } from "./trackShownDrill.ts";
 
-/** The ids of computations. A search for a lost write has its `searchKey` instead. */
+/** The id of a computation. A search for a lost write has its `searchKey` instead, and one for changes its purpose. */
 const TABLE_ID = "table";
-const SUGGESTIONS_ID = "suggestions";
+
+/** Changes are tried for the selected cell and, as the remedy, for the worst cell. */
+const PURPOSES = ["selection", "remedy"] as const;
+export type SuggestionPurpose = (typeof PURPOSES)[number];
+
+interface SuggestionTarget {
+  readonly key: string;
+  readonly compute: Computation<SuggestionSearch>["compute"];
+}
+
+/** Undefined while there is no cell for which changes are worth trying. */
+function findTarget(purpose: SuggestionPurpose, { table, selected }: DrillState): SuggestionTarget | undefined {
+  if (table === undefined) return undefined;
+  const { columns, seeds } = table.value;
+  if (purpose === "remedy") {
+    const column = table.status === "complete" ? findRemedyColumn(table.value) : undefined;
+    const worst = column && findWorstFailure(column);
+    if (column === undefined || worst === undefined) return undefined;
+    return { key: suggestionKey(column, purpose), compute: (...work) => findRemedy(column, worst, seeds, ...work) };
+  }
+  const column = selected && columns[selected.column];
+  if (selected === undefined || column === undefined || !isBadCell(column, selected.failure)) return undefined;
+  const { failure } = selected;
+  return {
+    key: suggestionKey(column, failure),
+    compute: (...work) => findSuggestions(column, failure, seeds, ...work),
+  };
+}
 
 export class DrillSession {
   readonly store = createStore<DrillState>(() => ({
@@ -29,12 +59,12 @@ export class DrillSession {
   /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
   watchedId: string | undefined;
   readonly #computations: Computations;
-  /** The key of the selected cell, if it is a bad one. */
-  #suggestingFor: string | undefined;
+  /** The key of each purpose's latest target. */
+  readonly #targetKeys = new Map<SuggestionPurpose, string | undefined>();
 
   constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
     this.#computations = new Computations(new CachedTrials(openTrialPool, createTrialStorage()));
-    this.store.subscribe(() => this.#followSelection());
+    for (const purpose of PURPOSES) this.store.subscribe(() => this.#followTarget(purpose));
   }
 
   /** Replaces the columns. Clusters that stay keep their results and searches. */
@@ -43,7 +73,10 @@ export class DrillSession {
     const keys = plan.columns.map(searchKey);
     this.#runTable(plan, plan);
     for (const key of this.store.getState().searches.keys()) if (!keys.includes(key)) this.#dropSearch(key);
-    const kept = plan.columns.flatMap((column) => column.cells.map(({ id }) => suggestionKey(column, id)));
+    const kept = plan.columns.flatMap((column) => [
+      suggestionKey(column, "remedy"),
+      ...column.cells.map(({ id }) => suggestionKey(column, id)),
+    ]);
     this.store.setState(({ suggestions }) => ({
       suggestions: new Map([...suggestions].filter(([key]) => kept.includes(key))),
     }));
@@ -87,21 +120,20 @@ export class DrillSession {
     this.#computations.cancel(searchKey(column));
   }
 
-  /** Tries changes for the selected cell. Selecting a bad cell does that by itself, so this is for continuing. */
-  suggest(): void {
-    const { table, selected, suggestions } = this.store.getState();
-    const column = selected && table?.value.columns[selected.column];
-    if (table === undefined || selected === undefined || column === undefined) return;
-    const key = suggestionKey(column, selected.failure);
-    this.#computations.start(SUGGESTIONS_ID, {
-      initial: suggestions.get(key)?.value ?? NO_SUGGESTIONS_YET,
-      compute: (runner, onProgress) => findSuggestions(column, selected.failure, table.value.seeds, runner, onProgress),
+  /** Tries changes. That starts by itself, so this is for continuing. */
+  suggest(purpose: SuggestionPurpose = "selection"): void {
+    const target = findTarget(purpose, this.store.getState());
+    if (target === undefined) return;
+    const { key, compute } = target;
+    this.#computations.start(purpose, {
+      initial: this.store.getState().suggestions.get(key)?.value ?? NO_SUGGESTIONS_YET,
+      compute,
       publish: (work) => this.store.setState((state) => ({ suggestions: new Map(state.suggestions).set(key, work) })),
     });
   }
 
-  cancelSuggestions(): void {
-    this.#computations.cancel(SUGGESTIONS_ID);
+  cancelSuggestions(purpose: SuggestionPurpose = "selection"): void {
+    this.#computations.cancel(purpose);
   }
 
   /** Ends the workers while the table is hidden, because they would take every core from the stage. */
@@ -114,16 +146,15 @@ export class DrillSession {
     this.#computations.resume();
   }
 
-  /** A selected cell may turn out to be bad only when its results arrive. */
-  #followSelection(): void {
-    const { table, selected, suggestions } = this.store.getState();
-    const column = selected && table?.value.columns[selected.column];
-    const key = column && isBadCell(column, selected.failure) ? suggestionKey(column, selected.failure) : undefined;
-    if (key === this.#suggestingFor) return;
-    this.#suggestingFor = key;
+  /** A cell turns out to be bad, or the worst, only when results arrive. */
+  #followTarget(purpose: SuggestionPurpose): void {
+    const state = this.store.getState();
+    const key = findTarget(purpose, state)?.key;
+    if (key === this.#targetKeys.get(purpose)) return;
+    this.#targetKeys.set(purpose, key);
     // A search that replaces another keeps its workers.
-    if (key !== undefined && suggestions.get(key)?.status !== "complete") this.suggest();
-    else this.cancelSuggestions();
+    if (key !== undefined && state.suggestions.get(key)?.status !== "complete") this.suggest(purpose);
+    else this.cancelSuggestions(purpose);
   }
 
   #dropSearch(key: string): void {

@@ -12,7 +12,7 @@ export type Work<Value> = { readonly value: Value } & (
 /** By `searchKey`, so that a search stays with its cluster when other columns change. */
 export type Searches = ReadonlyMap<string, Work<LossSearch>>;
 
-/** By `suggestionKey`. Only the selected cell's search runs, and finished ones stay with their cluster. */
+/** By `suggestionKey`. Only the searches for the selected cell and for the remedy run, and finished ones stay with their cluster. */
 export type Suggestions = ReadonlyMap<string, Work<SuggestionSearch>>;
 
 export interface SelectedCell {
@@ -37,6 +37,6 @@ export function searchKey({ tested }: DrillColumn): string {
 }
 
 /** A suggestion is phrased in the terms of the setup, so two setups with the same runs do not share one. */
-export function suggestionKey({ setup }: DrillColumn, failure: FailureId): string {
-  return JSON.stringify([setup, failure]);
+export function suggestionKey({ setup }: DrillColumn, purpose: FailureId | "remedy"): string {
+  return JSON.stringify([setup, purpose]);
 }

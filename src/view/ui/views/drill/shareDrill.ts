@@ -3,6 +3,7 @@ import { drillLinkFragment } from "../../../../data/drill/drillLink.ts";
 import { formatDrillMarkdown } from "../../../../data/drill/drillMarkdown.ts";
 import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
 import type { ColumnSuggestions } from "../../../../data/drill/explanationText.ts";
+import { findWorstFailure } from "../../../../data/drill/worstFailure.ts";
 import { buildShareUrl } from "../../shared/controls/LinkField.tsx";
 import { type DrillState, type Searches, type SelectedCell, searchKey, suggestionKey } from "./drillState.ts";
 
@@ -32,9 +33,12 @@ export function buildDrillMarkdown(table: DrillTable, state: DrillState): string
     return work?.status === "complete" ? work.value : undefined;
   });
   const suggestions = table.columns.map((column): ColumnSuggestions => {
+    const worst = findWorstFailure(column);
     const finished = column.cells.flatMap(({ id }) => {
-      const work = state.suggestions.get(suggestionKey(column, id));
-      return work?.status === "complete" ? [[id, work.value] as const] : [];
+      const work = (id === worst ? ([id, "remedy"] as const) : [id])
+        .map((purpose) => state.suggestions.get(suggestionKey(column, purpose)))
+        .find((one) => one?.status === "complete");
+      return work === undefined ? [] : [[id, work.value] as const];
     });
     return new Map(finished);
   });

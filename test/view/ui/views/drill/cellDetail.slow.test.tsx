@@ -45,7 +45,7 @@ it("explains a cell, and adds a suggestion as a column that has the promised res
   await user.click(button("Copy as Markdown"));
   expect(await navigator.clipboard.readText()).toContain("`--set cluster.mode=quorum --set cluster.writeQuorum=2`");
 
-  await user.click(button(/^Add as a column.*Set mode to quorum/));
+  await user.click(within(detail()).getByRole("button", { name: /^Add as a column.*Set mode to quorum/ }));
   const added = button(/^The leader is isolated with a client, Quorum/);
   expect(added).toHaveFocus();
   expect(added).toHaveAttribute("aria-expanded", "true");
@@ -57,11 +57,34 @@ it("explains a cell, and adds a suggestion as a column that has the promised res
   expect(screen.getAllByRole("columnheader")).toHaveLength(2);
 });
 
+it("opens with the worst result and a tried remedy, which one click compares", async () => {
+  const { user } = await renderDrill([ASYNC]);
+  const remedy = screen.getByRole("region", { name: "The worst result, and what to change" });
+  expect(remedy).toHaveTextContent(/If the leader is isolated, \d+ acknowledged writes are lost\./);
+  const add = await within(remedy).findByRole("button", { name: /^Add as a column.*Set mode to quorum/ });
+  expect(remedy).toHaveTextContent(/GainNo writes are lost.*PriceWrites take/);
+  await user.click(button("Copy as Markdown"));
+  expect(await navigator.clipboard.readText()).toContain("**What to change:** Set mode to quorum");
+  await user.click(add);
+  expect(button(/^The leader is isolated with a client, Quorum/)).toHaveFocus();
+  expect(remedy).not.toBeInTheDocument();
+});
+
+it("tests the default installation with one click", async () => {
+  const app = await renderApp({ shows: "plain", openTrialPool: createWorkers(0).open });
+  const drillLink = drillLinkFragment([{ name: "Ours", setup: { cluster: { preset: "qdrant" } } }]);
+  act(() => app.store.setState({ picture: "drill", drillLink }));
+  await app.user.click(await screen.findByRole("button", { name: /^Test the default/ }));
+  expect(screen.getAllByRole("columnheader")).toHaveLength(2);
+  expect(screen.getByRole("table")).toHaveTextContent("3 nodes, 3 shards with 1 copy each");
+  expect(screen.queryByRole("button", { name: /^Test the default/ })).toBeNull();
+});
+
 it("shows a suggestion's caveat with a link to its source", async () => {
   await renderDrill([{ name: "Ours", setup: { cluster: { preset: "etcd" } }, selected: "leader-isolated" }]);
   await searched();
   expect(detail()).toHaveTextContent(/Lower election-timeout.*CaveatGive all members the same timings/);
-  expect(screen.getByRole("link", { name: /^Source: Give all/ })).toHaveAttribute(
+  expect(within(detail()).getByRole("link", { name: /^Source: Give all/ })).toHaveAttribute(
     "href",
     "https://etcd.io/docs/v3.5/tuning/",
   );

@@ -1,0 +1,90 @@
+/** The table of the short output. A cell has only its main findings, and refers to its warnings by number. */
+import { capitalize } from "../../base/formatText.ts";
+import { groupBy } from "../../base/groupBy.ts";
+import { type CellWarning, concernsSearches, type WarnedError } from "../../data/databases/cellWarnings.ts";
+import { describeCell } from "../../data/drill/drillText.ts";
+import type { DrillCell, DrillColumn } from "../../data/drill/drillTypes.ts";
+import { listRealFindings } from "../../data/drill/realFindings.ts";
+import { describeSearches } from "../../data/drill/searches/searchText.ts";
+import { listFailureRows, type Phrase, type Side } from "../../data/drill/textTable.ts";
+import { listCellWarnings } from "../../data/drill/warnedResults.ts";
+import { layOutClusters, layOutCompactly } from "./tableLayout.ts";
+
+const GRAVEST_FIRST: readonly WarnedError[] = ["loss", "recovery", "answers", "agreement", "searches", "time"];
+
+/** Stands for the number of a warning that is not printed. */
+export const OMITTED_MARK = "*";
+
+/** Recorded findings begin like this, which is too long for a cell. */
+const REAL_OPENING = /^real servers (were )?/;
+
+/** True if each cell with this warning already shows what real servers did on that side. */
+function repeatsRecording(column: DrillColumn, warning: CellWarning): boolean {
+  const side = concernsSearches(warning) ? "searches" : "writes";
+  return warning.failures.every((id) => listRealFindings(column, id).some((finding) => finding.side === side));
+}
+
+/** The warnings of all cells that have a result, each once. Those that a reader can best do without come last. */
+export function listDistinctWarnings(columns: readonly DrillColumn[]): readonly CellWarning[] {
+  const all = columns
+    .flatMap((column) =>
+      column.cells
+        .flatMap((cell) => ("result" in cell ? listCellWarnings(column, cell.id) : []))
+        .map((warning) => ({ ...warning, isMinor: warning.error === "time" || repeatsRecording(column, warning) })),
+    )
+    .sort(
+      (a, b) =>
+        Number(a.isMinor) - Number(b.isMinor) || GRAVEST_FIRST.indexOf(a.error) - GRAVEST_FIRST.indexOf(b.error),
+    );
+  return groupBy(all, ({ text }) => text).map(([first]) => first);
+}
+
+/** Numbers the warnings. If all concern one server, it is named only once. */
+export function formatWarnings(warnings: readonly CellWarning[]): string {
+  const server = warnings[0]?.server;
+  const opening = `In ${server}, `;
+  const isShared = warnings.length > 1 && warnings.every(({ text }) => text.startsWith(opening));
+  const notes = warnings.map(
+    ({ text }, at) => `[${at + 1}] ${isShared ? capitalize(text.slice(opening.length)) : text}`,
+  );
+  return [...(isShared ? [`In ${server}:`] : []), ...notes].join(" ");
+}
+
+function formatMarks(own: readonly CellWarning[], printed: readonly CellWarning[]): string {
+  const texts = new Set(own.map(({ text }) => text));
+  const numbers = printed.flatMap(({ text }, at) => (texts.has(text) ? `${at + 1}` : []));
+  const marks = numbers.length < texts.size ? [...numbers, OMITTED_MARK] : numbers;
+  return marks.length === 0 ? "" : ` [${marks.join(",")}]`;
+}
+
+function listPhrases(
+  side: Side,
+  cell: DrillCell,
+  column: DrillColumn,
+  printed: readonly CellWarning[],
+): readonly Phrase[] {
+  const { main, lost, gone, brief } = describeCell(cell, column);
+  if (!("result" in cell) || brief === undefined) return side === "Writes" ? [{ text: main }] : [];
+  const searches = describeSearches(cell.result);
+  const simulated =
+    side === "Writes"
+      ? [brief.main, lost ?? [], gone === undefined ? [] : "stored data is gone", brief.notes].flat()
+      : [searches.note === undefined ? searches.main : `${searches.main} (${searches.note})`];
+  const real = listRealFindings(column, cell.id).filter((finding) => finding.side === side.toLowerCase());
+  // "Correct" beside a recorded failure would contradict it.
+  const isOverruled = side === "Searches" && searches.tone === "ok" && real.length > 0;
+  const texts = [...(isOverruled ? [] : simulated), ...real.map(({ text }) => text.replace(REAL_OPENING, "real: "))];
+  const warnings = listCellWarnings(column, cell.id).filter((one) => concernsSearches(one) === (side === "Searches"));
+  return texts.map((text, at) => ({
+    text: (at === 0 ? capitalize(text) : text) + (at === texts.length - 1 ? formatMarks(warnings, printed) : ""),
+  }));
+}
+
+/** Leaves out the failures that apply to no cluster. */
+export function layOutBriefTable(columns: readonly DrillColumn[], printed: readonly CellWarning[]): readonly string[] {
+  const listRows: typeof listFailureRows = (some) =>
+    listFailureRows(some, (side, cell, column) => listPhrases(side, cell, column, printed)).filter(({ rows }) =>
+      rows.some(({ label }) => label !== ""),
+    );
+  return columns.length === 1 ? layOutCompactly(listRows(columns)) : layOutClusters(columns, listRows);
+}

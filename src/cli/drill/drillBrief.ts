@@ -1,0 +1,194 @@
+/** The drill's default output: what was tested, the worst result, the remedy, the table, and how far to trust it. */
+import { capitalize, formatList, plural } from "../../base/formatText.ts";
+import { drawConclusion } from "../../data/drill/conclusion.ts";
+import { describeColumn, listKeyAssumptions } from "../../data/drill/drillAssumptions.ts";
+import { describeVerdict } from "../../data/drill/drillHeadline.ts";
+import type { DrillColumn } from "../../data/drill/drillTypes.ts";
+import { explainChanges, listSetFlags } from "../../data/drill/explanationText.ts";
+import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
+import { listRealFindings } from "../../data/drill/realFindings.ts";
+import { presetOfSetup } from "../../data/drill/setupChanges.ts";
+import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
+import { UNTESTED_REMEDY } from "../../data/drill/suggestions/remedy.ts";
+import {
+  describeGain,
+  describeNoSuggestion,
+  describePrice,
+  formatChange,
+} from "../../data/drill/suggestions/suggestionText.ts";
+import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
+import { padToWidth, TEXT_COLUMNS } from "../textLayout.ts";
+import { formatWarnings, layOutBriefTable, listDistinctWarnings, OMITTED_MARK } from "./briefTable.ts";
+import { FAILED_HEADING, layOutSection, SUGGEST_HINT } from "./drillSummary.ts";
+import type { DrillOutcome } from "./executeDrill.ts";
+import { fitToLines, type Take } from "./lineBudget.ts";
+import { wrap } from "./tableLayout.ts";
+
+/** For one cluster. What `--suggest` asks for comes on top. */
+export const MAX_BRIEF_LINES = 40;
+const LABEL_WIDTH = "Warning  ".length;
+const TEXT_WIDTH = TEXT_COLUMNS - LABEL_WIDTH;
+
+/** The lists that give way when the output is too long, in this order, each down to this many entries. */
+const CUTS = [
+  ["assumption", 2],
+  ["caveat", 1],
+  ["warning", 3],
+  ["price", 3],
+  ["assumption", 1],
+  ["warning", 0],
+  ["price", 1],
+  ["exceeded limit", 1],
+  ["setup line", 1],
+  ["assumption", 0],
+  ["caveat", 0],
+] as const;
+
+type TakeEntries = Take<(typeof CUTS)[number][0]>;
+
+function addLabel(label: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, at) => padToWidth(at === 0 ? label : "", LABEL_WIDTH) + line);
+}
+
+function layOutParagraph(label: string, sentences: readonly string[]): readonly string[] {
+  return addLabel(label, wrap(sentences.join(" "), TEXT_WIDTH));
+}
+
+/** Breaks only between flags, with the shell's continuation, so that the lines can be pasted. */
+function layOutFlags(parts: readonly string[]): readonly string[] {
+  const lines: string[] = [];
+  for (const part of parts) {
+    const longer = `${lines.at(-1)} ${part}`;
+    if (lines.length > 0 && wrap(`${longer} \\`, TEXT_WIDTH).length === 1) lines[lines.length - 1] = longer;
+    else lines.push(part);
+  }
+  return addLabel(
+    "",
+    lines.flatMap((line, at) => wrap(at < lines.length - 1 ? `${line} \\` : line, TEXT_WIDTH)),
+  );
+}
+
+function layOutDefaults({ setup }: DrillColumn): readonly string[] {
+  if (presetOfSetup(setup) === undefined) return [];
+  const { sentences, settings } = compareWithDefaults(setup);
+  if (sentences.length === 0)
+    return layOutParagraph("Default", ["No setting here is known to be safer than the database’s default."]);
+  const flags = settings.length === 0 ? [] : ["Test the default with", ...listSetFlags(settings)];
+  return [...layOutParagraph("Default", sentences), ...layOutFlags(flags)];
+}
+
+function layOutVerdict({ table, searches }: DrillOutcome, column: DrillColumn, take: TakeEntries): readonly string[] {
+  const { columns } = table;
+  const { size, changes } = describeColumn(column, columns);
+  // A default name repeats the changes.
+  const name = columns.length === 1 && column.name === nameSetup(column.setup) ? nameSystem(column.setup) : column.name;
+  const search = searches[columns.indexOf(column)];
+  const unfinished = column.cells.filter((cell) => "result" in cell && !cell.result.isFinished).length;
+  return [
+    ...take("setup line", layOutParagraph("Tested", [`${name}, simulated on ${size}.`, ...changes])),
+    ...layOutDefaults(column),
+    ...layOutParagraph("Worst", [drawConclusion(column)?.text ?? "These runs showed no harm."]),
+    ...layOutParagraph(
+      "Overall",
+      [
+        capitalize(describeVerdict(column, true)),
+        unfinished === 0 ? [] : `The drill could not finish ${plural(unfinished, "failure")}.`,
+        search === undefined ? [] : `Shortest way to lose a write: ${describeLossSearch(search)}.`,
+      ].flat(),
+    ),
+  ];
+}
+
+function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn, take: TakeEntries): readonly string[] {
+  const conclusion = drawConclusion(column);
+  const search = conclusion && suggestions[table.columns.indexOf(column)]?.get(conclusion.failure);
+  if (conclusion === undefined || search === undefined) return [];
+  const doubts = conclusion.isOnlyReal ? [UNTESTED_REMEDY] : [];
+  const [best] = search.suggestions;
+  if (best === undefined)
+    return layOutParagraph(
+      "Change",
+      conclusion.isOnlyReal ? doubts : [describeNoSuggestion(search), "--suggest covers the other failures."],
+    );
+  const { settings, replaces, caveats } = best.change;
+  const replaced = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
+  return [
+    ...layOutParagraph("Change", [`${formatChange(best.change)}.`, ...replaced]),
+    ...layOutFlags(["Test it with", ...listSetFlags(settings)]),
+    ...layOutParagraph("Gain", [...describeGain(best, conclusion.failure), ...doubts]),
+    ...layOutParagraph("Price", take("price", describePrice(best) ?? [])),
+    ...layOutParagraph(
+      "Caveat",
+      take("caveat", caveats).map(({ text }) => text),
+    ),
+  ];
+}
+
+function layOutTrust(columns: readonly DrillColumn[], take: TakeEntries): readonly string[] {
+  const paragraphs = columns.map((column) => {
+    const { calibration = "This is a textbook cluster, not a model of a real database" } = describeColumn(column, [
+      column,
+    ]);
+    const name = columns.length === 1 ? [] : [`${nameSystem(column.setup)}:`];
+    const hasRecorded = column.cells.some(({ id }) => listRealFindings(column, id).length > 0);
+    const legend = hasRecorded ? ["“Real” marks a worse result that real servers showed."] : [];
+    return [...name, ...legend, `${calibration}.`, ...take("assumption", listKeyAssumptions(column))].join(" ");
+  });
+  return addLabel(
+    "Trust",
+    [...new Set(paragraphs)].flatMap((text) => wrap(text, TEXT_WIDTH)),
+  );
+}
+
+function describeRest(omitted: ReadonlyMap<string, number>): string {
+  const counts = [...omitted]
+    .filter(([noun]) => noun !== "assumption")
+    .map(([noun, count]) => `${plural(count, `more ${noun}`)}${noun === "warning" ? ` [${OMITTED_MARK}]` : ""}`);
+  return `--details adds ${formatList([...counts, "the causes", "all assumptions"])}.`;
+}
+
+function layOutBrief(
+  outcome: DrillOutcome,
+  exceeded: readonly string[],
+  take: TakeEntries,
+  omitted: ReadonlyMap<string, number>,
+): readonly string[] {
+  const { columns } = outcome.table;
+  const warnings = take("warning", listDistinctWarnings(columns));
+  const failed = take("exceeded limit", exceeded).flatMap((text) =>
+    wrap(text, TEXT_COLUMNS - 4).map((line, at) => (at === 0 ? `  ${line}` : `    ${line}`)),
+  );
+  const isUntried = outcome.suggestions.length === 0 && columns.some((column) => drawConclusion(column) !== undefined);
+  return [
+    ...columns.flatMap((column, at) => [
+      ...(at === 0 ? [] : [""]),
+      ...layOutVerdict(outcome, column, take),
+      ...layOutRemedy(outcome, column, take),
+    ]),
+    ...(columns.length > 1 && isUntried ? [""] : []),
+    ...layOutParagraph("Change", isUntried ? [SUGGEST_HINT] : []),
+    "",
+    ...layOutBriefTable(columns, warnings),
+    "",
+    ...layOutTrust(columns, take),
+    ...layOutParagraph("Warning", [formatWarnings(warnings)]),
+    ...layOutParagraph("More", [describeRest(omitted)]),
+    ...(failed.length === 0 ? [] : ["", FAILED_HEADING, ...failed]),
+  ];
+}
+
+/** `exceeded` has a line for each exceeded limit. `listsChanges` appends all of the outcome's suggestions. */
+export function formatDrillBrief(
+  outcome: DrillOutcome,
+  exceeded: readonly string[] = [],
+  listsChanges = false,
+): string {
+  const { table, suggestions } = outcome;
+  const limit = table.columns.length === 1 ? MAX_BRIEF_LINES : Number.POSITIVE_INFINITY;
+  const lines = fitToLines(limit, CUTS, (take, omitted) => layOutBrief(outcome, exceeded, take, omitted));
+  const changes = (listsChanges ? table.columns : []).flatMap((column, at) => {
+    const section = explainChanges(column, suggestions[at]);
+    return section.items.length === 0 ? [] : ["", ...layOutSection(column, section)];
+  });
+  return `${[...lines, ...changes].join("\n")}\n`;
+}

@@ -1,0 +1,53 @@
+/** A cluster's worst result in one sentence. The page, the terminal and Markdown open with it. */
+import { capitalize, formatCount } from "../../base/formatText.ts";
+import { areSearchesWorse, formatRange } from "./cellResult.ts";
+import { describeSearchHarm } from "./drillHeadline.ts";
+import { formatLostItems, formatOutage } from "./drillText.ts";
+import type { CellResult, DrillColumn, Range } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
+import { FAILURES, nameFailure } from "./failureTable.ts";
+import { listKnownResults } from "./realFindings.ts";
+import { presetOfSetup } from "./setupChanges.ts";
+import { findWorstFailure } from "./worstFailure.ts";
+
+export interface Conclusion {
+  readonly failure: FailureId;
+  readonly text: string;
+  /** True if only real servers showed this harm, so that no simulated change can be shown to prevent it. */
+  readonly isOnlyReal: boolean;
+}
+
+function describeLoss(lost: Range): string {
+  return `${formatRange(lost, formatCount)} acknowledged ${lost.max === 1 ? "write is" : "writes are"} lost`;
+}
+
+function describeWriteHarm(result: CellResult): string {
+  const { lostItems, lostInTime, lostWrites, recovery, writeOutageSeconds } = result;
+  if (lostItems.max > 0) return `${formatLostItems(result)} are gone`;
+  if (lostInTime.max > 0) return describeLoss(lostInTime);
+  if (lostWrites.max > 0) return `${describeLoss(lostWrites)}, but the clients had already given up`;
+  if (recovery === "never") return "writes stop and do not resume";
+  if (recovery === "afterRepair") return "writes stop until the fault ends";
+  return `writes stop for ${formatRange(writeOutageSeconds, formatOutage)} s`;
+}
+
+/** Undefined if no failure did harm. */
+export function drawConclusion(column: DrillColumn): Conclusion | undefined {
+  const failure = findWorstFailure(column);
+  const result = listKnownResults(column).find(({ id }) => id === failure);
+  if (result === undefined) return undefined;
+  const describe = areSearchesWorse(result) ? describeSearchHarm : describeWriteHarm;
+  const harm = describe(result);
+  const isOnlyReal = harm !== describe(result.simulated);
+  // The simulation's leader stands for any replica of a database in which all of them take writes.
+  const name =
+    presetOfSetup(column.setup)?.database.whoWrites === "anybody"
+      ? FAILURES[result.id].leaderlessName
+      : nameFailure(result.id, column);
+  const condition = `${result.id === "none" ? "even " : ""}if ${name.condition}`;
+  return {
+    failure: result.id,
+    text: `${capitalize(condition)}, ${harm}${isOnlyReal ? " on real servers" : ""}.`,
+    isOnlyReal,
+  };
+}

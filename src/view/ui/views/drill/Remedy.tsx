@@ -1,0 +1,62 @@
+/** What a table of one cluster opens with: the worst result, and the best change for it. */
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { flushSync } from "react-dom";
+import { useStore } from "zustand";
+import { drawConclusion } from "../../../../data/drill/conclusion.ts";
+import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { UNTESTED_REMEDY } from "../../../../data/drill/suggestions/remedy.ts";
+import { LinkButton } from "../../shared/controls/LinkButton.tsx";
+import { useServices } from "../../shared/hooks/appContext.ts";
+import { identifyCell } from "./cellSelection.ts";
+import { getDrillSession } from "./drillSession.ts";
+import { type SelectedCell, suggestionKey, type Work } from "./drillState.ts";
+import { SuggestionItem, SuggestionStatus } from "./SuggestionList.tsx";
+
+export function Remedy({ work: { status, value: table } }: { readonly work: Work<DrillTable> }): ReactNode {
+  const drill = getDrillSession(useServices());
+  const column = table.columns.length === 1 ? table.columns[0] : undefined;
+  const search = useStore(drill.store, ({ suggestions }) => column && suggestions.get(suggestionKey(column, "remedy")));
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that cancels can disappear while it has the focus.
+  const hadFocus = heading.current?.parentElement?.contains(document.activeElement) === true;
+  useLayoutEffect(() => {
+    if (hadFocus && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  });
+  if (column === undefined) return null;
+  const conclusion = status === "complete" ? drawConclusion(column) : undefined;
+  const worst = conclusion && { column: 0, failure: conclusion.failure };
+  // A provisional change can still be overtaken, or turn out to lose data.
+  const best = search?.status === "complete" ? search.value.suggestions[0] : undefined;
+  const select = (cell: SelectedCell): void => {
+    flushSync(() => drill.select(cell));
+    document.getElementById(identifyCell(cell))?.focus();
+  };
+  return (
+    <section className="drill-remedy rows gap-1 one-column" aria-labelledby="drill-remedy-title">
+      <h3 ref={heading} id="drill-remedy-title" className="small plain quiet" tabIndex={-1}>
+        The worst result, and what to change
+      </h3>
+      {conclusion === undefined || worst === undefined ? (
+        <p className="quiet">
+          {status === "complete" ? "These runs showed no harm." : "Not known until all runs have finished."}
+        </p>
+      ) : (
+        <>
+          <p>
+            <strong className="drill-cause">{conclusion.text}</strong>{" "}
+            <LinkButton onPress={() => select(worst)}>
+              {search === undefined ? "See why, and try changes" : "See why"}
+            </LinkButton>
+          </p>
+          {conclusion.isOnlyReal ? <p className="small warning">{UNTESTED_REMEDY}</p> : null}
+          {best && (
+            <ul>
+              <SuggestionItem table={table} selected={worst} suggestion={best} Title="h4" />
+            </ul>
+          )}
+          {search && <SuggestionStatus work={search} column={column} purpose="remedy" />}
+        </>
+      )}
+    </section>
+  );
+}
