@@ -35,6 +35,9 @@ export function describeSetupSize(setup: ClusterSetup): string {
   const config = configWithoutVectors(setup);
   const { cluster, shards } = config;
   const zoneCount = listZoneNames(config).length;
+  // Released reports have this wording, and such a cluster has no nodes besides its replicas.
+  if (shards === undefined && zoneCount === 0 && !hasController(cluster) && presetOfSetup(setup) === undefined)
+    return `${plural(cluster.replicaCount, "replica")}, no shards`;
   const [nodes, shardCount] = [countNodes(config), shards?.count ?? 1];
   const isPartly = shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < nodes;
   const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;

@@ -32,7 +32,7 @@ describe("the names of clusters", () => {
   it("come with the cluster's size", () => {
     const regions = [{ name: "east", replicas: ["r1"] }];
     expect(describeSetupSize({ cluster: { regions } })).toBe("3 nodes, some of them in 1 zone, 3 copies of the data");
-    expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 node, 1 copy of the data");
+    expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 replica, no shards");
     expect(describeSetupSize({ cluster: { preset: "opensearch" }, shards: { count: 3, machines: 4, zones: 2 } })).toBe(
       "4 nodes in 2 zones, 3 shards with 2 copies each",
     );
@@ -51,7 +51,7 @@ describe("the drill's sentences", () => {
     ]);
     expect(headlines.at(-1)).toMatch(/^Asynchronous: writes lost in [1-6] of 8 failures\.$/);
     expect(describeTrial(resultOf(table, "leader-isolated").worst)).toMatch(
-      /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost, no search fails and an isolated replica’s answers are wrong for \d s\. .* isolated c1\.$/,
+      /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost, no search fails and an isolated replica’s answers are wrong for as long as the fault lasts\. .* isolated c1\.$/,
     );
   });
 });

@@ -60,7 +60,10 @@ function listGaps(cluster: ClusterConfig, { probes, probeInterval }: SearchRecor
   );
 }
 
-/** The worst client's gaps about which its own searches say nothing: none failed, and none was answered meanwhile. */
+/**
+ * The worst client's gaps in which none of its searches failed. An answer within a gap shows that no leader was needed,
+ * but not that replicas were running, because a search can wait for one shard after another.
+ */
 export function findHiddenOutage(
   cluster: ClusterConfig,
   records: SearchRecords,
@@ -71,11 +74,11 @@ export function findHiddenOutage(
     if (isolatedClients.includes(client)) return [];
     const own = records.searches.filter((search) => search.client === client);
     const gaps = listGaps(cluster, records, client).filter(
-      ({ from, to }) =>
+      ({ from, to, cause }) =>
         !own.some((one) =>
           hasFailed(one, conditions)
             ? one.startedAt <= to && one.endedAt >= from
-            : one.startedAt >= from && one.endedAt <= to,
+            : cause !== "tooFewReplicas" && one.startedAt >= from && one.endedAt <= to,
         ),
     );
     const length = gaps.reduce((sum, { from, to }) => sum + to - from + records.probeInterval, 0);
