@@ -15,7 +15,14 @@ const regions = [
 it.each<[string, ClusterSetup["cluster"], readonly string[]]>([
   ["Add a replica", { preset: "qdrant", settings: { replication_factor: 1 } }, ["replicate_shard"]],
   ["Add a replica", { preset: "qdrant" }, ["replicate_shard"]],
-  ["Add two replicas", { preset: "weaviate", settings: { "replicationConfig.factor": 1 } }, ["replica movement"]],
+  [
+    "Add two replicas",
+    { preset: "weaviate", settings: { "replicationConfig.factor": 1 } },
+    ["REPLICA_MOVEMENT_ENABLED=true"],
+  ],
+  ["and add two replicas", { preset: "qdrant", replicas: 1 }, ["replicate_shard", "repeats the write"]],
+  ["target_session_attrs to any", { preset: "patroni" }, ["separate connection", "first host", "pg ignores"]],
+  ["target_session_attrs to primary", { preset: "patroni", settings: { target_session_attrs: "any" } }, ["pg ignores"]],
   ["Add a replica", { preset: "cassandra", settings: { replication: "{'a': 2, 'b': 2}" } }, ["nodetool repair"]],
   ["Add a replica", { preset: "cassandra", regions }, ["nodetool repair"]],
   ["Add a replica", { preset: "patroni-sync" }, []],
