@@ -15,7 +15,7 @@ function expand(preset: PresetName, key: string, value: unknown) {
 
 it.each(PRESETS)("accepts every name of every setting of $name", ({ name: preset, database }) => {
   const { groups, fixed = [], section = "" } = database.settings;
-  const values = readSettings(groups, configOfSetup({ cluster: { preset }, shards: { count: 2 } }));
+  const values = readSettings(groups, configOfSetup({ cluster: { preset }, shards: { count: 2, machines: 3 } }));
   const rows = listRows(...groups).map((row) => ({ ...row, value: values[row.name] ?? row.default }));
   for (const { name, prefix = "", otherNames = [], value } of [...rows, ...fixed]) {
     const prefixed = (section + prefix).split(".").map((_, at, parts) => parts.slice(at).join(".") + name);

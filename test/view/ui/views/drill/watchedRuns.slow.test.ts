@@ -246,3 +246,11 @@ it("returns to the ordinary story and timeline once the user has changed the run
   expect(selectVisibleOutages(changed)).toBe(changed.outages);
   expect(countDrillFailures(changed)?.writes).toBeUndefined();
 });
+
+it("blames the only voter in just the run in which that voter fails", () => {
+  const setup: ClusterSetup = { cluster: { preset: "weaviate", settings: { nodes: 3, RAFT_BOOTSTRAP_EXPECT: 1 } } };
+  const blames = watchFailure(setup, "leader-crash").map(({ screens }) =>
+    screens.some(({ story }) => /^Writes are refused: the metadata needs m\d/.test(story.sentence)),
+  );
+  expect(blames).toEqual([false, true]);
+});
