@@ -23,6 +23,7 @@ describe("a replica that returns empty and is never refilled", () => {
     expect(searches).toStrictEqual({
       outageSeconds: { min: expect.any(Number), max: expect.any(Number) },
       wrongSeconds: endless,
+      wrongUntilRepair: false,
       agreementSeconds: endless,
       recovery: "alone",
       worstAnswer: { missing: expect.any(Number), deleted: 0, outdated: 0, expected: expect.any(Number) },
