@@ -70,6 +70,8 @@ export function checkReproducible({ name, setup, tested }: DrillColumn): RealDat
     controller.members !== "shared"
   )
     throw refuse(`every node of ${preset.title} takes part in its consensus. Remove cluster.controller.members.`);
+  if (config.cluster.metadata?.voters !== undefined)
+    throw refuse("the rig gives every node a vote. Remove RAFT_BOOTSTRAP_EXPECT or cluster.metadata.voters.");
   const mapped = preset.database.settings.groups.flatMap((group) => listMappedOptions(group, config));
   const unknown = listUnknownOptions(setup, [...DEPLOYMENT_OPTIONS, ...mapped, "shards.count", "shards.machines"]);
   if (unknown.length > 0)

@@ -160,6 +160,7 @@ describe("the setups of vector databases", () => {
     ["qdrant --failure controller-down", "part of the data servers’ processes"],
     ["weaviate --failure controller-down", "part of the data servers’ processes"],
     ["qdrant --set cluster.controller.members=separate", "every node of Qdrant"],
+    ["weaviate --set RAFT_BOOTSTRAP_EXPECT=1", "gives every node a vote"],
     ["weaviate --set cluster.metadata.excludeAfter=3s", "cannot reproduce cluster.metadata.excludeAfter"],
   ])("exclude %s", (line, problem) => {
     expect(() => plan(`--preset ${line}`)).toThrow(problem);
