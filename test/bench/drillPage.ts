@@ -67,7 +67,7 @@ function timeSuggestions(page: Page): Promise<SuggestionTimings> {
         let firstSuggestionSeconds = Number.NaN;
         const onFrame = () => {
           const seconds = (performance.now() - start) / 1_000;
-          if (Number.isNaN(firstSuggestionSeconds) && document.querySelector(".drill-suggestion"))
+          if (Number.isNaN(firstSuggestionSeconds) && document.querySelector(".drill-detail .drill-suggestion"))
             firstSuggestionSeconds = seconds;
           if (document.querySelector(".drill-suggestions details") === null) requestAnimationFrame(onFrame);
           else resolve({ firstSuggestionSeconds, allSuggestionsSeconds: seconds });

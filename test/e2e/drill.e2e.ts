@@ -77,6 +77,8 @@ test("a link gives the figures and runs that Node computes, and survives Back an
     }
   }
   await expect(result(page, "Watch the lost write")).toBeVisible();
+  const remedy = page.getByRole("region", { name: "The worst result, and what to change" });
+  await expect(remedy.getByRole("heading", { name: "Set mode to quorum" })).toBeInViewport();
   await expectAccessible(page, "a complete table");
 
   const isolated = result(page, "The leader is isolated");

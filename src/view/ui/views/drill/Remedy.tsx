@@ -15,7 +15,11 @@ import { SuggestionItem, SuggestionStatus } from "./SuggestionList.tsx";
 export function Remedy({ work: { status, value: table } }: { readonly work: Work<DrillTable> }): ReactNode {
   const drill = getDrillSession(useServices());
   const column = table.columns.length === 1 ? table.columns[0] : undefined;
-  const search = useStore(drill.store, ({ suggestions }) => column && suggestions.get(suggestionKey(column, "remedy")));
+  const search = useStore(drill.store, ({ suggestions, selected }) => {
+    const work = column && suggestions.get(suggestionKey(column, "remedy"));
+    // An unfinished search rests while a cell is selected.
+    return selected === undefined || work?.status === "complete" ? work : undefined;
+  });
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that cancels can disappear while it has the focus.
   const hadFocus = heading.current?.parentElement?.contains(document.activeElement) === true;

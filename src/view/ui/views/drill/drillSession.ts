@@ -35,7 +35,8 @@ function findTarget(purpose: SuggestionPurpose, { table, selected }: DrillState)
   if (table === undefined) return undefined;
   const { columns, seeds } = table.value;
   if (purpose === "remedy") {
-    const column = table.status === "complete" ? findRemedyColumn(table.value) : undefined;
+    // The cell that the user has asked about gets all the workers.
+    const column = table.status === "complete" && selected === undefined ? findRemedyColumn(table.value) : undefined;
     const worst = column && findWorstFailure(column);
     if (column === undefined || worst === undefined) return undefined;
     return { key: suggestionKey(column, purpose), compute: (...work) => findRemedy(column, worst, seeds, ...work) };

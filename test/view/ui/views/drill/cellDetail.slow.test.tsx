@@ -120,19 +120,20 @@ it("says why a cell without a loss has no guarantee, and suggests nothing for a 
 
 it("stops trying when asked or when the cell is closed, and reports a failed worker", async () => {
   const { workers, open } = createWorkers();
-  const { user } = await renderDrill([ASYNC], open);
+  // With two clusters, no remedy needs the workers.
+  const { user } = await renderDrill([ASYNC, { ...ASYNC, name: "B" }], open);
   workers.allowed = 0;
-  await user.click(button(/^The leader is isolated/));
+  await user.click(button(/^The leader is isolated.*, Async/));
   await waitFor(() => expect(workers.openPools).toBe(1));
   await user.click(button("Stop trying"));
   expect(detail()).toHaveTextContent("The search was cancelled.");
   expect(workers.openPools).toBe(0);
   await user.click(button("Continue trying"));
   await waitFor(() => expect(workers.openPools).toBe(1));
-  await user.click(button(/^The leader is isolated/));
+  await user.click(button(/^The leader is isolated.*, Async/));
   expect(workers.openPools).toBe(0);
   workers.failure = "The worker stopped.";
-  await user.click(button(/^The leader is isolated/));
+  await user.click(button(/^The leader is isolated.*, Async/));
   expect(await screen.findByText("The search failed: The worker stopped.")).toBeVisible();
 });
 
@@ -163,7 +164,7 @@ it("leads with wrong searches, folds the writes, and returns from their run to t
 
 it("shows Qdrant's assumption in the table, and promises no agreement for an emptied node", async () => {
   const { user } = await renderDrill([{ name: "Ours", setup: { cluster: { preset: "qdrant" } } }]);
-  expect(screen.getByText(/assume writes with wait=true/, { selector: "thead td" })).toBeVisible();
+  expect(screen.getByText(/wait=false/, { selector: "thead p" })).toBeVisible();
   await user.click(button(/^The leader’s machine and disk die.*Qdrant 1\.18\.3 may stay out of sync/));
   await user.click(screen.getByText("Why searches failed"));
   expect(screen.getByText("Possibly never")).toBeVisible();

@@ -26,7 +26,12 @@ async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allow
   return { ...app, workers };
 }
 
-const complete = () => screen.findByText(/^The drill is complete/);
+/** Waits for the table and for any remedy. */
+async function complete() {
+  const status = await screen.findByText(/^The drill is complete/);
+  await waitFor(() => expect(screen.queryByText("Stop trying")).toBeNull());
+  return status;
+}
 const button = (name: string | RegExp) => screen.getByRole("button", { name });
 const runCard = () => screen.findByRole("region", { name: "Run from the failover drill" });
 /** Selects a cell, and presses the button in its details. */

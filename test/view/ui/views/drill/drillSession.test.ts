@@ -24,7 +24,9 @@ function openSession(clusters: readonly LinkedCluster[], allowed?: number) {
     return [table, ...searches.values()].map((work) => work?.status);
   };
   const complete = () => expect.poll(() => new Set(listStatuses())).toEqual(new Set(["complete"]));
-  return { drill, workers, listStatuses, complete };
+  const findRemedy = () =>
+    expect.poll(() => [...drill.store.getState().suggestions.values()]).toMatchObject([{ status: "complete" }]);
+  return { drill, workers, listStatuses, complete, findRemedy };
 }
 
 describe("the selected cell", () => {
@@ -89,6 +91,7 @@ describe("a reload", () => {
     const save = vi.spyOn(TrialStorage.prototype, "save");
     const session = openSession([SEARCHED]);
     await session.complete();
+    await session.findRemedy();
     await Promise.all(save.mock.results.map(({ value }) => value));
     return session;
   }
@@ -97,6 +100,7 @@ describe("a reload", () => {
     const first = await computeAndStore();
     const second = openSession([SEARCHED]);
     await second.complete();
+    await second.findRemedy();
     expect(second.drill.store.getState()).toEqual(first.drill.store.getState());
     expect(second.workers.started).toBe(0);
   });

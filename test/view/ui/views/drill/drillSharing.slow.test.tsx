@@ -15,6 +15,7 @@ async function renderCompleteDrill() {
   const app = await renderPart(<DrillView />, { shows: "plain", openTrialPool: open });
   act(() => app.store.setState({ picture: "drill", drillLink: drillLinkFragment([QUORUM]) }));
   await screen.findByText(/^The drill is complete/);
+  await screen.findByText(/^No change helped/);
   return { ...app, workers };
 }
 
