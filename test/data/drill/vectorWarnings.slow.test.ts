@@ -83,7 +83,7 @@ it.each([
 it.each<[Cluster, FailureId, string]>([
   [qdrant(2, 2), "leader-crash", "repeat the failed writes"],
   [qdrant(3, 2), "leader-isolated", "repeat the failed writes"],
-  [qdrant(2, 1), "disk-loss", "until you replace it"],
+  [qdrant(2, 1), "disk-loss", "as pod 0, starts a new cluster"],
 ])("promises %j no agreement after %s in any output", async (setup, failure, reason) => {
   const table = await drillCell({ cluster: setup }, failure);
   const { cluster, texts, exceeded } = render(table);
