@@ -7,10 +7,10 @@ import { planDrill } from "../data/drill/drillPlan.ts";
 import type { DrillTable, TrialRunner } from "../data/drill/drillTypes.ts";
 import { formatDrillBrief } from "./drill/drillBrief.ts";
 import { buildDrillClusters } from "./drill/drillColumns.ts";
+import { formatDrillDetails, SUGGEST_HINT } from "./drill/drillDetails.ts";
 import { hasLimit, listExceededLimits } from "./drill/drillLimits.ts";
 import { DRILL_HELP, type DrillRequest, readDrillOptions } from "./drill/drillOptions.ts";
 import { buildDrillReport } from "./drill/drillReport.ts";
-import { formatDrillSummary, SUGGEST_HINT } from "./drill/drillSummary.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
 import { runCommand, warn } from "./exit.ts";
@@ -52,7 +52,7 @@ function formatOutput(
 ): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
   if (format === "text")
-    return details ? formatDrillSummary(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest);
+    return details ? formatDrillDetails(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest);
   const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }

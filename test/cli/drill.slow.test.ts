@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
+import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
-import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
 import { type DrillReport, drill, type Report, type Scenario, ScenarioError } from "../../src/cli/library.ts";
 import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
@@ -179,7 +179,7 @@ it("gives the same qualifications in JSON, in the terminal and in Markdown", asy
   expect(notes).toContain("None lost here, but not guaranteed");
   const lists = [changes, assumptions, differences, warnings, notes];
   expect(lists).not.toContainEqual([]);
-  for (const output of [formatDrillSummary(outcome), formatDrillMarkdown(table)]) {
+  for (const output of [formatDrillDetails(outcome), formatDrillMarkdown(table)]) {
     const plain = output.replaceAll("\\", "").replace(/\s+/g, " ");
     expect(plain).toContain("A: writes lost in 2 of 9 failures, and late writes in 1 more.");
     for (const text of [method, size, calibration, ...lists.flat()]) expect(plain).toContain(text);

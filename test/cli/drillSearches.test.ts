@@ -1,9 +1,9 @@
 // What the drill's outputs say about searches, and the limits on them.
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
+import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
-import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { type DrillFailure, type DrillSearches, run } from "../../src/cli/library.ts";
 import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
@@ -48,7 +48,7 @@ describe("a replica that returns empty and is never refilled", () => {
   });
 
   it("shows in the terminal, and in bold in Markdown", () => {
-    expect(formatDrillSummary(outcome)).toMatch(
+    expect(formatDrillDetails(outcome)).toMatch(
       /^A machine and its disk die +Writes .*\n(?: {40}.*\n)* +Searches .*stay wrong/im,
     );
     expect(formatDrillMarkdown(table)).toMatch(/disk die \| Writes \|.*\n\| +\| Searches \| \*\*.*stay wrong/i);

@@ -4,7 +4,7 @@ import { groupBy } from "../../base/groupBy.ts";
 import { type CellWarning, concernsSearches, type WarnedError } from "../../data/databases/cellWarnings.ts";
 import { describeCell } from "../../data/drill/drillText.ts";
 import type { DrillCell, DrillColumn } from "../../data/drill/drillTypes.ts";
-import { listRealFindings } from "../../data/drill/realFindings.ts";
+import { isConfirmed, listRealFindings } from "../../data/drill/realFindings.ts";
 import { describeSearches } from "../../data/drill/searches/searchText.ts";
 import { listFailureRows, type Phrase, type Side } from "../../data/drill/textTable.ts";
 import { listCellWarnings } from "../../data/drill/warnedResults.ts";
@@ -18,10 +18,8 @@ export const OMITTED_MARK = "*";
 /** Recorded findings begin like this, which is too long for a cell. */
 const REAL_OPENING = /^real servers (were )?/;
 
-/** True if each cell with this warning already shows what real servers did on that side. */
 function repeatsRecording(column: DrillColumn, warning: CellWarning): boolean {
-  const side = concernsSearches(warning) ? "searches" : "writes";
-  return warning.failures.every((id) => listRealFindings(column, id).some((finding) => finding.side === side));
+  return warning.failures.every((id) => isConfirmed(warning, listRealFindings(column, id)));
 }
 
 /** The warnings of all cells that have a result, each once. Those that a reader can best do without come last. */

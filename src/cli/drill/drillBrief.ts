@@ -1,8 +1,8 @@
 /** The drill's default output: what was tested, the worst result, the remedy, the table, and how far to trust it. */
-import { capitalize, formatList, plural } from "../../base/formatText.ts";
+import { formatList, plural } from "../../base/formatText.ts";
 import { drawConclusion } from "../../data/drill/conclusion.ts";
 import { describeColumn, listKeyAssumptions } from "../../data/drill/drillAssumptions.ts";
-import { describeVerdict } from "../../data/drill/drillHeadline.ts";
+import { listVerdicts } from "../../data/drill/drillHeadline.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { explainChanges, listSetFlags } from "../../data/drill/explanationText.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
@@ -19,7 +19,7 @@ import {
 import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
 import { padToWidth, TEXT_COLUMNS } from "../textLayout.ts";
 import { formatWarnings, layOutBriefTable, listDistinctWarnings, OMITTED_MARK } from "./briefTable.ts";
-import { FAILED_HEADING, layOutSection, SUGGEST_HINT } from "./drillSummary.ts";
+import { FAILED_HEADING, layOutSection, SUGGEST_HINT } from "./drillDetails.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 import { fitToLines, type Take } from "./lineBudget.ts";
 import { wrap } from "./tableLayout.ts";
@@ -91,7 +91,7 @@ function layOutVerdict({ table, searches }: DrillOutcome, column: DrillColumn, t
     ...layOutParagraph(
       "Overall",
       [
-        capitalize(describeVerdict(column, true)),
+        listVerdicts(column),
         unfinished === 0 ? [] : `The drill could not finish ${plural(unfinished, "failure")}.`,
         search === undefined ? [] : `Shortest way to lose a write: ${describeLossSearch(search)}.`,
       ].flat(),
@@ -105,11 +105,13 @@ function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn,
   if (conclusion === undefined || search === undefined) return [];
   const doubts = conclusion.isOnlyReal ? [UNTESTED_REMEDY] : [];
   const [best] = search.suggestions;
+  if (best === undefined && conclusion.isOnlyReal) return layOutParagraph("Change", doubts);
   if (best === undefined)
-    return layOutParagraph(
-      "Change",
-      conclusion.isOnlyReal ? doubts : [describeNoSuggestion(search), "--suggest covers the other failures."],
-    );
+    return [
+      ...layOutParagraph("Change", [describeNoSuggestion(search), "Add --suggest for the other failures."]),
+      // Without a remedy, the cause is the reader's best lead.
+      ...layOutParagraph("Cause", [conclusion.cause ?? ""]),
+    ];
   const { settings, replaces, caveats } = best.change;
   const replaced = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
   return [

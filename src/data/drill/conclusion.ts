@@ -1,5 +1,6 @@
 /** A cluster's worst result in one sentence. The page, the terminal and Markdown open with it. */
 import { capitalize, formatCount } from "../../base/formatText.ts";
+import { describeCause } from "./causeText.ts";
 import { areSearchesWorse, formatRange } from "./cellResult.ts";
 import { describeSearchHarm } from "./drillHeadline.ts";
 import { formatLostItems, formatOutage } from "./drillText.ts";
@@ -7,12 +8,15 @@ import type { CellResult, DrillColumn, Range } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { FAILURES, nameFailure } from "./failureTable.ts";
 import { listKnownResults } from "./realFindings.ts";
+import { explainSearches } from "./searches/searchCauseText.ts";
 import { presetOfSetup } from "./setupChanges.ts";
 import { findWorstFailure } from "./worstFailure.ts";
 
 export interface Conclusion {
   readonly failure: FailureId;
   readonly text: string;
+  /** Of the simulated harm. */
+  readonly cause: string | undefined;
   /** True if only real servers showed this harm, so that no simulated change can be shown to prevent it. */
   readonly isOnlyReal: boolean;
 }
@@ -48,6 +52,9 @@ export function drawConclusion(column: DrillColumn): Conclusion | undefined {
   return {
     failure: result.id,
     text: `${capitalize(condition)}, ${harm}${isOnlyReal ? " on real servers" : ""}.`,
+    cause: areSearchesWorse(result)
+      ? explainSearches(result.searches.worst, column)
+      : describeCause(result.simulated, column),
     isOnlyReal,
   };
 }

@@ -138,13 +138,14 @@ function leadsWithSearches(column: DrillColumn): boolean {
   return !failsWithoutFault(column) && areSearchesWorse(...listResults(column, true), ...listResults(column));
 }
 
-/** The worst kind of harm and the number of failures that do it. It continues a sentence. */
-export function describeVerdict(column: DrillColumn, isComplete: boolean): string {
-  return (leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete);
+/** The headline of a complete column, without its name. It always says what happened to the writes. */
+export function listVerdicts(column: DrillColumn): readonly string[] {
+  const sides = leadsWithSearches(column) ? [summarizeSearches, summarizeWrites] : [summarizeWrites];
+  return sides.map((summarize) => capitalize(summarize(column, true)));
 }
 
 function summarizeColumn(column: DrillColumn, isComplete: boolean): string {
-  return `${column.name}: ${describeVerdict(column, isComplete)}`;
+  return `${column.name}: ${(leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete)}`;
 }
 
 function summarizeOutages(column: DrillColumn, isComplete: boolean): string {

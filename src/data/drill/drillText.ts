@@ -1,7 +1,6 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 
 import { capitalize, formatCount, formatList, plural } from "../../base/formatText.ts";
-import { abbreviateWarnings } from "../databases/cellWarnings.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { describeCount, formatRange, harmsSearches, hasLoss, roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -24,7 +23,6 @@ export interface CellText {
   readonly brief?: {
     readonly main: string;
     readonly notes: readonly string[];
-    readonly warnings: readonly string[];
   };
 }
 
@@ -112,7 +110,6 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
       ...failedWrites,
       ...(result.isFinished || !result.hasOutage ? [] : ["did not finish"]),
     ],
-    warnings: abbreviateWarnings(warnings),
   };
   return {
     ...outage,

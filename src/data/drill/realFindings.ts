@@ -3,6 +3,7 @@
  * limits. They never enter a table's results, so scores and suggestions compare only what was simulated.
  */
 import { capitalize, formatCount, plural } from "../../base/formatText.ts";
+import type { CellWarning, WarnedError } from "../databases/cellWarnings.ts";
 import { formatRange } from "./cellResult.ts";
 import type { CellResult, DrillColumn, Range, Recovery } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
@@ -91,6 +92,18 @@ export function listRealFindings({ setup, cells }: DrillColumn, failure: Failure
 /** True for damage that remains, which is shown in red. */
 export function isRealDamage({ kind }: RealFinding): boolean {
   return kind === "loss" || kind === "staysWrong" || kind === "unsearchable";
+}
+
+const WARNED_AS: Readonly<Partial<Record<RealFinding["kind"], WarnedError>>> = {
+  loss: "loss",
+  wrong: "answers",
+  staysWrong: "answers",
+  unsearchable: "answers",
+};
+
+/** True if a cell's findings already show the kind of harm that the warning calls possible. */
+export function isConfirmed({ error }: CellWarning, findings: readonly RealFinding[]): boolean {
+  return findings.some(({ kind }) => WARNED_AS[kind] === error);
 }
 
 /** A sentence that names the source. */

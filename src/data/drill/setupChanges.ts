@@ -75,7 +75,10 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
     .filter((path) => !UNLISTED.test(path) && !covered.includes(path));
   return clusters.map(({ setup, config, entered }) => {
     const all = { ...setup, ...encodeEveryOption(config, undefined), workload: workloadCodec.write(config.workload) };
-    const options = paths.map((path) => [path, formatOptionValue(readOption(all, path) ?? readOption(setup, path))]);
+    // An option of shards does not tell a sharded cluster from one without shards.
+    const options = paths
+      .filter((path) => config.shards !== undefined || !path.startsWith("shards."))
+      .map((path) => [path, formatOptionValue(readOption(all, path) ?? readOption(setup, path))]);
     return { ...readSettings(groups, config, entered), ...Object.fromEntries(options) };
   });
 }

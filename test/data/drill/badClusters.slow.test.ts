@@ -3,9 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
+import { formatDrillDetails } from "../../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
-import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import { NOT_GUARANTEED } from "../../../src/data/drill/drillText.ts";
@@ -52,7 +52,7 @@ describe("the loss of the only disk", () => {
   });
 
   it("leads the summary, and is the only failure that loses items", async () => {
-    const summary = formatDrillSummary({ table: await drillSetup(ONE_COPY), searches: [], suggestions: [] });
+    const summary = formatDrillDetails({ table: await drillSetup(ONE_COPY), searches: [], suggestions: [] });
     expect(summary).toMatch(/^.*stored data is gone in 1 of 6 failures/);
     expect(summary).toMatch(/A machine and its disk die .*Data is gone/);
   });

@@ -1,7 +1,7 @@
 // Warnings about real servers appear in every output, and in the prices of suggestions.
 import { expect, it } from "vitest";
+import { formatDrillDetails } from "../../../src/cli/drill/drillDetails.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
-import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
 import { formatDrillMarkdown } from "../../../src/data/drill/drillMarkdown.ts";
 import { findSuggestions } from "../../../src/data/drill/suggestions/findSuggestions.ts";
 import { describePrice } from "../../../src/data/drill/suggestions/suggestionText.ts";
@@ -12,7 +12,7 @@ it("shows a warning in the terminal, in Markdown and in JSON, and leaves the run
   const table = await drillSetup({ cluster: ZERO_LAG });
   const outcome = { table, searches: [], suggestions: [] };
   for (const columns of [table.columns, [...table.columns, ...table.columns]])
-    expect(formatDrillSummary({ ...outcome, table: { ...table, columns } })).toContain("Warning: A tiny");
+    expect(formatDrillDetails({ ...outcome, table: { ...table, columns } })).toContain("Warning: A tiny");
   expect(formatDrillMarkdown(table)).toMatch(/\| The leader crashes \|.*Warning: A tiny/);
   expect(buildDrillReport(outcome).clusters[0]?.failures.find(({ id }) => id === "leader-crash")).toMatchObject({
     finished: true,

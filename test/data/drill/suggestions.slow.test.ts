@@ -189,7 +189,7 @@ describe("the gain and the price", () => {
   it("are absent if nothing helps", async () => {
     const { search } = await suggest({ cluster: { preset: "patroni" } }, "rolling-restart");
     expect(search.suggestions).toEqual([]);
-    expect(describeNoSuggestion(search)).toMatch(/^No further change helps: \d+ changes were tried/);
+    expect(describeNoSuggestion(search)).toMatch(/^No change helped: \d+ changes were tried/);
   });
 });
 

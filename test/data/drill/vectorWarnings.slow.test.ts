@@ -1,10 +1,10 @@
 // The cells in which real Qdrant and Weaviate do worse, and the agreement that those cells must not promise.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
+import { formatDrillDetails } from "../../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../../src/cli/drill/drillOptions.ts";
 import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
-import { formatDrillSummary } from "../../../src/cli/drill/drillSummary.ts";
 import { presetNamed } from "../../../src/data/databases/presets.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { formatDrillMarkdown } from "../../../src/data/drill/drillMarkdown.ts";
@@ -33,7 +33,7 @@ function drillCell(setup: ClusterSetup, failure: FailureId): Promise<DrillTable>
 function render(table: DrillTable) {
   const outcome = { table, searches: [], suggestions: [] };
   const report = buildDrillReport(outcome);
-  const texts = [formatDrillSummary(outcome), formatDrillMarkdown(table)];
+  const texts = [formatDrillDetails(outcome), formatDrillMarkdown(table)];
   return {
     cluster: present(report.clusters[0], "a cluster"),
     texts: texts.map((text) => text.replace(/\s+/g, " ").replaceAll("\\", "")),

@@ -253,5 +253,5 @@ export function describePrice(suggestion: Suggestion): readonly string[] | undef
 /** For a finished search without a suggestion. */
 export function describeNoSuggestion({ tried }: SuggestionSearch): string {
   if (tried.length === 0) return "The drill knows no change to try for this cluster.";
-  return `No further change helps: ${plural(tried.length, "change was", "changes were")} tried. Several changes together may still help.`;
+  return `No change helped: ${plural(tried.length, "change was", "changes were")} tried. Several changes together may still help.`;
 }

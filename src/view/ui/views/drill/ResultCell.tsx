@@ -1,12 +1,14 @@
 /** One failure's figures for one cluster. A cell with a result is a button that shows its details. */
 
 import { ChevronRight } from "lucide-react";
-import { Fragment, type ReactNode } from "react";
+import type { ReactNode } from "react";
+import { abbreviateWarnings } from "../../../../data/databases/cellWarnings.ts";
 import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
 import { nameFailure } from "../../../../data/drill/failureTable.ts";
-import { isRealDamage, listRealFindings, type RealFinding } from "../../../../data/drill/realFindings.ts";
+import { isConfirmed, isRealDamage, listRealFindings } from "../../../../data/drill/realFindings.ts";
 import { describeSearches, type SearchTone } from "../../../../data/drill/searches/searchText.ts";
+import { listCellWarnings } from "../../../../data/drill/warnedResults.ts";
 import { DETAIL_ID } from "./cellSelection.ts";
 
 interface ResultCellProps {
@@ -31,25 +33,7 @@ function Finding({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-interface RealProps {
-  readonly real: readonly RealFinding[];
-}
-
-function RealFigures({ real }: RealProps): ReactNode {
-  return real.map((finding) => (
-    <Fragment key={finding.kind}>
-      {" "}
-      <span className={isRealDamage(finding) ? "small strong lost" : "small ink"}>
-        <Finding text={finding.text} />
-      </span>
-    </Fragment>
-  ));
-}
-
-function WriteFigures({
-  text: { main, lost, gone, tone, brief },
-  real,
-}: RealProps & { readonly text: CellText }): ReactNode {
+function WriteFigures({ text: { main, lost, gone, tone, brief } }: { readonly text: CellText }): ReactNode {
   const notes = brief?.notes ?? [];
   return (
     <span className="drill-figures">
@@ -60,12 +44,11 @@ function WriteFigures({
       {lost === undefined ? null : <span className="strong lost">{lost}</span>}{" "}
       {gone === undefined ? null : <span className="small strong lost">{gone}</span>}{" "}
       {notes.length === 0 ? null : <span className="small faint">{notes.join(" · ")}</span>}
-      <RealFigures real={real} />
     </span>
   );
 }
 
-function SearchFigures({ result, real }: RealProps & { readonly result: CellResult }): ReactNode {
+function SearchFigures({ result }: { readonly result: CellResult }): ReactNode {
   const { main, tone, note } = describeSearches(result);
   return (
     <span className="drill-figures">
@@ -76,7 +59,6 @@ function SearchFigures({ result, real }: RealProps & { readonly result: CellResu
         </span>
       </span>{" "}
       {note === undefined ? null : <span className="small faint">{note}</span>}
-      <RealFigures real={real} />
     </span>
   );
 }
@@ -84,8 +66,8 @@ function SearchFigures({ result, real }: RealProps & { readonly result: CellResu
 export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }: ResultCellProps): ReactNode {
   const text = describeCell(cell, column);
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{text.main}</td>;
-  const warnings = text.brief?.warnings ?? [];
   const real = listRealFindings(column, cell.id);
+  const warnings = abbreviateWarnings(listCellWarnings(column, cell.id).filter((one) => !isConfirmed(one, real)));
   // The button exists before its result, so that it keeps the focus when a new column fills in.
   return (
     <td>
@@ -105,8 +87,15 @@ export function ResultCell({ id, cell, column, isRunning, isSelected, onToggle }
           <span className="faint">{isRunning ? "Waiting…" : "Not run"}</span>
         ) : (
           <>
-            <WriteFigures text={text} real={real.filter(({ side }) => side === "writes")} />{" "}
-            <SearchFigures result={cell.result} real={real.filter(({ side }) => side === "searches")} />{" "}
+            <WriteFigures text={text} /> <SearchFigures result={cell.result} />{" "}
+            {real.map((finding) => (
+              <span
+                key={finding.text}
+                className={isRealDamage(finding) ? "whole-row small strong lost" : "whole-row small ink"}
+              >
+                <Finding text={finding.text} />{" "}
+              </span>
+            ))}
             {warnings.length === 0 ? null : <span className="whole-row small warning">{warnings.join(" · ")}</span>}{" "}
             {cell.status === "partial" ? <span className="only-read">provisional</span> : null}
           </>

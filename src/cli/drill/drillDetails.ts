@@ -50,7 +50,7 @@ export function layOutSection({ name }: DrillColumn, { heading, items, note }: T
   ];
 }
 
-export function formatDrillSummary(outcome: DrillOutcome, exceeded: readonly string[] = []): string {
+export function formatDrillDetails(outcome: DrillOutcome, exceeded: readonly string[] = []): string {
   const { table, suggestions } = outcome;
   const { headline, detail } = summarizeDrill(table);
   const blocks = [
