@@ -70,11 +70,24 @@ describe.each(PRESETS.map(({ name }) => name))("%s", (preset) => {
 
 it("prints flags that test Qdrant's remedy and its default", async () => {
   const text = formatDrillBrief(await drill("--preset qdrant"));
-  expect(text).toMatch(/^Worst +If a replica is isolated, [\d–]+ acknowledged writes are lost\.$/m);
+  expect(text).toMatch(/^Worst +If any replica \(“the leader”\) is isolated, [\d–]+ acknowledged writes are lost\.$/m);
   const follow = async (label: string) =>
     formatDrillBrief(await drill(`--preset qdrant ${new RegExp(`${label} (.*)`).exec(text)?.[1]}`, false));
   expect(await follow("Test it with")).not.toMatch(/\d lost/);
   expect(await follow("Test the default with")).toMatch(/^Overall +Stored data is gone/m);
+});
+
+it("keeps the losses when the exceeded limits have no room, and admits to the rest", async () => {
+  const outcome = { ...(await drill("--preset qdrant")), suggestions: [] };
+  const limits = readDrillOptions(["--max-lost=0", "--max-outage=1s", "--max-wrong-answers=0s"]);
+  const text = formatDrillBrief(outcome, listExceededLimits(buildDrillReport(outcome), limits));
+  expect(text.match(/--max-lost/g)).toHaveLength(2);
+  expect(text).toMatch(/and \d+ more, which --details lists\n$/);
+});
+
+it("says that other failures lose data despite the remedy", async () => {
+  const text = formatDrillBrief(await drill("--preset redis-sentinel"));
+  expect(text.replace(/\s+/g, " ")).toMatch(/With this change, \d other failures? loses? data/);
 });
 
 it("tries changes only for the worst failure, and finds what the full search puts first", async () => {
@@ -88,7 +101,7 @@ it("says when only real servers showed the worst result", async () => {
   const column = columnOf(await drill("--preset qdrant"));
   expect(drawConclusion({ ...column, cells: column.cells.filter(({ id }) => id !== "leader-isolated") })).toEqual({
     failure: "follower-then-leader",
-    text: "If two replicas fail, 6–13 acknowledged writes are lost on real servers.",
+    text: "If a follower and then the leader fail, 6–13 acknowledged writes are lost on real servers.",
     isOnlyReal: true,
   });
 });

@@ -9,7 +9,7 @@ import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { listRealFindings } from "../../data/drill/realFindings.ts";
 import { presetOfSetup } from "../../data/drill/setupChanges.ts";
 import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
-import { UNTESTED_REMEDY } from "../../data/drill/suggestions/remedy.ts";
+import { describeOtherLosses, UNTESTED_REMEDY } from "../../data/drill/suggestions/remedy.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -25,13 +25,14 @@ import { fitToLines, type Take } from "./lineBudget.ts";
 import { wrap } from "./tableLayout.ts";
 
 /** For one cluster. What `--suggest` asks for comes on top. */
-export const MAX_BRIEF_LINES = 40;
+const MAX_BRIEF_LINES = 40;
 const LABEL_WIDTH = "Warning  ".length;
 const TEXT_WIDTH = TEXT_COLUMNS - LABEL_WIDTH;
 
 /** The lists that give way when the output is too long, in this order, each down to this many entries. */
 const CUTS = [
   ["assumption", 2],
+  ["warning", 4],
   ["caveat", 1],
   ["warning", 3],
   ["price", 3],
@@ -41,7 +42,6 @@ const CUTS = [
   ["exceeded limit", 1],
   ["setup line", 1],
   ["assumption", 0],
-  ["caveat", 0],
 ] as const;
 
 type TakeEntries = Take<(typeof CUTS)[number][0]>;
@@ -108,7 +108,11 @@ function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn,
   if (best === undefined && conclusion.isOnlyReal) return layOutParagraph("Change", doubts);
   if (best === undefined)
     return [
-      ...layOutParagraph("Change", [describeNoSuggestion(search), "Add --suggest for the other failures."]),
+      ...layOutParagraph("Change", [
+        "In that failure:",
+        describeNoSuggestion(search),
+        "--suggest covers all failures.",
+      ]),
       // Without a remedy, the cause is the reader's best lead.
       ...layOutParagraph("Cause", [conclusion.cause ?? ""]),
     ];
@@ -117,7 +121,12 @@ function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn,
   return [
     ...layOutParagraph("Change", [`${formatChange(best.change)}.`, ...replaced]),
     ...layOutFlags(["Test it with", ...listSetFlags(settings)]),
-    ...layOutParagraph("Gain", [...describeGain(best, conclusion.failure), ...doubts]),
+    ...layOutParagraph("Gain", [
+      "In that failure:",
+      ...describeGain(best, conclusion.failure),
+      ...describeOtherLosses(best, conclusion.failure),
+      ...doubts,
+    ]),
     ...layOutParagraph("Price", take("price", describePrice(best) ?? [])),
     ...layOutParagraph(
       "Caveat",
@@ -144,9 +153,13 @@ function layOutTrust(columns: readonly DrillColumn[], take: TakeEntries): readon
 
 function describeRest(omitted: ReadonlyMap<string, number>): string {
   const counts = [...omitted]
-    .filter(([noun]) => noun !== "assumption")
+    .filter(([noun]) => noun !== "assumption" && noun !== "exceeded limit")
     .map(([noun, count]) => `${plural(count, `more ${noun}`)}${noun === "warning" ? ` [${OMITTED_MARK}]` : ""}`);
   return `--details adds ${formatList([...counts, "the causes", "all assumptions"])}.`;
+}
+
+function concernsLoss(exceededLimit: string): boolean {
+  return exceededLimit.includes("--max-lost");
 }
 
 function layOutBrief(
@@ -157,9 +170,11 @@ function layOutBrief(
 ): readonly string[] {
   const { columns } = outcome.table;
   const warnings = take("warning", listDistinctWarnings(columns));
-  const failed = take("exceeded limit", exceeded).flatMap((text) =>
-    wrap(text, TEXT_COLUMNS - 4).map((line, at) => (at === 0 ? `  ${line}` : `    ${line}`)),
-  );
+  const failed = take(
+    "exceeded limit",
+    exceeded.toSorted((a, b) => Number(concernsLoss(b)) - Number(concernsLoss(a))),
+  ).flatMap((text) => wrap(text, TEXT_COLUMNS - 4).map((line, at) => (at === 0 ? `  ${line}` : `    ${line}`)));
+  const hidden = omitted.get("exceeded limit");
   const isUntried = outcome.suggestions.length === 0 && columns.some((column) => drawConclusion(column) !== undefined);
   return [
     ...columns.flatMap((column, at) => [
@@ -175,7 +190,14 @@ function layOutBrief(
     ...layOutTrust(columns, take),
     ...layOutParagraph("Warning", [formatWarnings(warnings)]),
     ...layOutParagraph("More", [describeRest(omitted)]),
-    ...(failed.length === 0 ? [] : ["", FAILED_HEADING, ...failed]),
+    ...(failed.length === 0
+      ? []
+      : [
+          "",
+          FAILED_HEADING,
+          ...failed,
+          ...(hidden === undefined ? [] : [`  and ${hidden} more, which --details lists`]),
+        ]),
   ];
 }
 
@@ -186,7 +208,11 @@ export function formatDrillBrief(
   listsChanges = false,
 ): string {
   const { table, suggestions } = outcome;
-  const limit = table.columns.length === 1 ? MAX_BRIEF_LINES : Number.POSITIVE_INFINITY;
+  // The warnings about the input have gone to stderr, and take room in the same terminal.
+  const printed = table.columns.flatMap(({ warnings }) =>
+    warnings.flatMap((text) => wrap(`Warning: ${text}`, TEXT_COLUMNS)),
+  );
+  const limit = table.columns.length === 1 ? MAX_BRIEF_LINES - printed.length : Number.POSITIVE_INFINITY;
   const lines = fitToLines(limit, CUTS, (take, omitted) => layOutBrief(outcome, exceeded, take, omitted));
   const changes = (listsChanges ? table.columns : []).flatMap((column, at) => {
     const section = explainChanges(column, suggestions[at]);

@@ -78,8 +78,16 @@ export async function executeDrill(
     const worst = findWorstFailure(column);
     if (suggest) suggestions.push(await suggestForColumn(column, table.seeds, runner, report));
     else if (remedy && worst !== undefined && column === findRemedyColumn(table)) {
-      onProgress?.(`trying changes for ${worst}`);
-      suggestions.push(new Map([[worst, await findRemedy(column, worst, table.seeds, runner)]]));
+      let runs = 0;
+      const counting: TrialRunner = {
+        run: async (task, signal) => {
+          const result = await runner.run(task, signal);
+          runs += 1;
+          onProgress?.(`the worst failure is ${worst}; trying changes, ${runs} runs so far`);
+          return result;
+        },
+      };
+      suggestions.push(new Map([[worst, await findRemedy(column, worst, table.seeds, counting)]]));
     }
     if (findLoss || diskLoss) searches.push(await findShortestLoss(column, diskLoss, runner, reportSearch));
   }

@@ -5,7 +5,13 @@ import { areSearchesWorse, hasLoss } from "./cellResult.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, DrillColumn, DrillTable } from "./drillTypes.ts";
 import { type KnownResult, listKnownResults, listRealFindings } from "./realFindings.ts";
-import { compareFindings, listFindings, type RankedFinding, type SearchFinding } from "./searches/cellSearches.ts";
+import {
+  compareFindings,
+  listFindings,
+  MOST_MISSING_SHARE,
+  type RankedFinding,
+  type SearchFinding,
+} from "./searches/cellSearches.ts";
 import { describeSearches, formatSearchSeconds } from "./searches/searchText.ts";
 
 export interface DrillSummary {
@@ -66,7 +72,7 @@ function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
   if (late.count > 0) return `only late writes lost, in ${late.count} of ${failures}.`;
   const stopped = tally(results, ({ recovery }) => recovery !== "alone");
   if (stopped.count > 0)
-    return `no writes lost in ${failures}, but ${plural(stopped.count, "needs", "need")} a repair${stopped.source}.`;
+    return `no writes lost in ${failures}, but ${plural(stopped.count, "stops", "stop")} writes indefinitely${stopped.source}.`;
   const longest = Math.max(
     ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
   );
@@ -94,6 +100,10 @@ function describeFindings(finding: SearchFinding, all: readonly RankedFinding[])
 export function describeSearchHarm(result: CellResult): string {
   const [worst] = listFindings(result.searches);
   if (worst === undefined) return "searches are correct";
+  const { missingShare, onlyIsolated, wrongSeconds } = result.searches;
+  // The share is what makes these answers worse than others that are wrong for longer.
+  if (worst.finding === "wrong" && !onlyIsolated && missingShare > MOST_MISSING_SHARE)
+    return `searches miss up to ${Math.floor(100 * missingShare)}% of the items for ${formatSearchSeconds(wrongSeconds)}`;
   const { note } = describeSearches(result);
   return `${describeFindings(worst.finding, [worst])}${note === undefined ? "" : ` (${note})`}`;
 }

@@ -1,9 +1,13 @@
 /** The remedy is the best change for a cluster's worst failure. The drill looks for it without being asked. */
+
+import { plural } from "../../../base/formatText.ts";
+import { hasLoss } from "../cellResult.ts";
 import { configOfSetup } from "../clusterSetup.ts";
 import type { DrillColumn, DrillTable, TrialRunner } from "../drillTypes.ts";
 import type { FailureId } from "../failures.ts";
+import { listKnownResults } from "../realFindings.ts";
 import { findSuggestions } from "./findSuggestions.ts";
-import type { SuggestionSearch } from "./suggestionTypes.ts";
+import type { Suggestion, SuggestionSearch } from "./suggestionTypes.ts";
 
 /** With more shards, the search takes minutes. */
 export const MAX_SHARDS_FOR_REMEDY = 6;
@@ -14,6 +18,14 @@ export const UNTESTED_REMEDY = "Only real servers showed the worst result, so no
 export function findRemedyColumn({ columns: [column, ...others] }: DrillTable): DrillColumn | undefined {
   if (column === undefined || others.length > 0) return undefined;
   return (configOfSetup(column.tested).shards?.count ?? 1) > MAX_SHARDS_FOR_REMEDY ? undefined : column;
+}
+
+/** A gain is about one failure, so this says what the remedy leaves of the losses in the others. */
+export function describeOtherLosses({ own }: Suggestion, failure: FailureId): readonly string[] {
+  const { length } = listKnownResults(own).filter((result) => result.id !== failure && hasLoss(result));
+  return length === 0
+    ? []
+    : [`With this change, ${plural(length, "other failure loses", "other failures lose")} data.`];
 }
 
 /** Gives the first result of `findSuggestions`, without the runs for the prices of the others. */

@@ -36,6 +36,8 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const isWide = useMediaQuery(WIDE_TABLE_VIEWPORT);
   const hasAside = useMediaQuery(LARGE_VIEWPORT) && columns.length <= (isWide ? 2 : 1);
+  // Beside the table, the details take its place. Above the table, it would push a comparison out of sight.
+  const showsRemedy = hasAside ? selected === undefined : columns.length === 1;
   const { headline, detail } = summarizeDrill(table);
   /** The column in the form. An index past the end is a new column. */
   const [edited, setEdited] = useState<number>();
@@ -107,7 +109,7 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
         data-aside={hasAside ? "" : undefined}
         data-selected={selected === undefined ? undefined : ""}
       >
-        {hasAside && selected !== undefined ? null : <Remedy work={work} />}
+        {showsRemedy ? <Remedy work={work} /> : null}
         <ResultsTable
           table={table}
           searches={searches}

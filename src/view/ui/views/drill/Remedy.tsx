@@ -1,10 +1,10 @@
-/** What a table of one cluster opens with: the worst result, and the best change for it. */
+/** What the drill opens with: the first cluster's worst result, and the best change for it. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { drawConclusion } from "../../../../data/drill/conclusion.ts";
 import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { UNTESTED_REMEDY } from "../../../../data/drill/suggestions/remedy.ts";
+import { describeOtherLosses, UNTESTED_REMEDY } from "../../../../data/drill/suggestions/remedy.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";
@@ -14,11 +14,11 @@ import { SuggestionItem, SuggestionStatus } from "./SuggestionList.tsx";
 
 export function Remedy({ work: { status, value: table } }: { readonly work: Work<DrillTable> }): ReactNode {
   const drill = getDrillSession(useServices());
-  const column = table.columns.length === 1 ? table.columns[0] : undefined;
+  const [column, ...others] = table.columns;
   const search = useStore(drill.store, ({ suggestions, selected }) => {
     const work = column && suggestions.get(suggestionKey(column, "remedy"));
-    // An unfinished search rests while a cell is selected.
-    return selected === undefined || work?.status === "complete" ? work : undefined;
+    // An unfinished search rests while a cell is selected, or while the table has other clusters.
+    return (selected === undefined && others.length === 0) || work?.status === "complete" ? work : undefined;
   });
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that cancels can disappear while it has the focus.
@@ -38,7 +38,7 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
   return (
     <section className="drill-remedy rows gap-1 one-column" aria-labelledby="drill-remedy-title">
       <h3 ref={heading} id="drill-remedy-title" className="small plain quiet" tabIndex={-1}>
-        The worst result, and what to change
+        The worst result{others.length === 0 ? "" : " of the first cluster"}, and what to change
       </h3>
       {conclusion === undefined || worst === undefined ? (
         <p className="quiet">
@@ -58,6 +58,12 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
               <SuggestionItem table={table} selected={worst} suggestion={best} Title="h4" />
             </ul>
           )}
+          {best &&
+            describeOtherLosses(best, worst.failure).map((text) => (
+              <p key={text} className="small warning">
+                {text}
+              </p>
+            ))}
           {search && <SuggestionStatus work={search} column={column} purpose="remedy" />}
         </>
       )}
