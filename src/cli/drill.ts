@@ -5,6 +5,7 @@ import { removeControlCharacters } from "../data/controlCharacters.ts";
 import { formatDrillMarkdown } from "../data/drill/drillMarkdown.ts";
 import { planDrill } from "../data/drill/drillPlan.ts";
 import type { DrillTable, TrialRunner } from "../data/drill/drillTypes.ts";
+import type { ClusterOrigin } from "./drill/changeFlags.ts";
 import { formatDrillBrief } from "./drill/drillBrief.ts";
 import { buildDrillClusters } from "./drill/drillColumns.ts";
 import { formatDrillDetails, SUGGEST_HINT } from "./drill/drillDetails.ts";
@@ -49,10 +50,11 @@ function formatOutput(
   outcome: DrillOutcome,
   report: DrillReport,
   exceeded: readonly string[],
+  origins: readonly ClusterOrigin[],
 ): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
   if (format === "text")
-    return details ? formatDrillDetails(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest);
+    return details ? formatDrillDetails(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest, origins);
   const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }
@@ -65,7 +67,7 @@ async function main(args: readonly string[]): Promise<number> {
   const outcome = await runOnAllCores(plan, request);
   const report = buildDrillReport(outcome);
   const exceeded = listExceededLimits(report, request).map(removeControlCharacters);
-  process.stdout.write(formatOutput(request, outcome, report, exceeded));
+  process.stdout.write(formatOutput(request, outcome, report, exceeded, clusters));
   if (request.format !== "text") {
     // Only in a terminal, because a program may take any line on stderr for a problem.
     if (process.stderr.isTTY && outcome.suggestions.length === 0) console.error(SUGGEST_HINT);

@@ -4,7 +4,7 @@ import { drawConclusion } from "../../data/drill/conclusion.ts";
 import { describeColumn, listKeyAssumptions } from "../../data/drill/drillAssumptions.ts";
 import { listVerdicts } from "../../data/drill/drillHeadline.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
-import { explainChanges, listSetFlags } from "../../data/drill/explanationText.ts";
+import { explainChanges } from "../../data/drill/explanationText.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { listRealFindings } from "../../data/drill/realFindings.ts";
 import { presetOfSetup } from "../../data/drill/setupChanges.ts";
@@ -19,6 +19,7 @@ import {
 import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
 import { padToWidth, TEXT_COLUMNS } from "../textLayout.ts";
 import { formatWarnings, layOutBriefTable, listDistinctWarnings, OMITTED_MARK } from "./briefTable.ts";
+import { type ClusterOrigin, describeTest } from "./changeFlags.ts";
 import { FAILED_HEADING, layOutSection, SUGGEST_HINT } from "./drillDetails.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 import { fitToLines, type Take } from "./lineBudget.ts";
@@ -68,16 +69,21 @@ function layOutFlags(parts: readonly string[]): readonly string[] {
   );
 }
 
-function layOutDefaults({ setup }: DrillColumn): readonly string[] {
+function layOutDefaults({ setup }: DrillColumn, origin: ClusterOrigin): readonly string[] {
   if (presetOfSetup(setup) === undefined) return [];
   const { sentences, settings } = compareWithDefaults(setup);
   if (sentences.length === 0)
     return layOutParagraph("Default", ["No setting here is known to be safer than the database’s default."]);
-  const flags = settings.length === 0 ? [] : ["Test the default with", ...listSetFlags(settings)];
+  const flags = describeTest("the default", origin, settings);
   return [...layOutParagraph("Default", sentences), ...layOutFlags(flags)];
 }
 
-function layOutVerdict({ table, searches }: DrillOutcome, column: DrillColumn, take: TakeEntries): readonly string[] {
+function layOutVerdict(
+  { table, searches }: DrillOutcome,
+  column: DrillColumn,
+  origin: ClusterOrigin,
+  take: TakeEntries,
+): readonly string[] {
   const { columns } = table;
   const { size, changes } = describeColumn(column, columns);
   // A default name repeats the changes.
@@ -86,7 +92,7 @@ function layOutVerdict({ table, searches }: DrillOutcome, column: DrillColumn, t
   const unfinished = column.cells.filter((cell) => "result" in cell && !cell.result.isFinished).length;
   return [
     ...take("setup line", layOutParagraph("Tested", [`${name}, simulated on ${size}.`, ...changes])),
-    ...layOutDefaults(column),
+    ...layOutDefaults(column, origin),
     ...layOutParagraph("Worst", [drawConclusion(column)?.text ?? "These runs showed no harm."]),
     ...layOutParagraph(
       "Overall",
@@ -99,7 +105,12 @@ function layOutVerdict({ table, searches }: DrillOutcome, column: DrillColumn, t
   ];
 }
 
-function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn, take: TakeEntries): readonly string[] {
+function layOutRemedy(
+  { table, suggestions }: DrillOutcome,
+  column: DrillColumn,
+  origin: ClusterOrigin,
+  take: TakeEntries,
+): readonly string[] {
   const conclusion = drawConclusion(column);
   const search = conclusion && suggestions[table.columns.indexOf(column)]?.get(conclusion.failure);
   if (conclusion === undefined || search === undefined) return [];
@@ -120,7 +131,7 @@ function layOutRemedy({ table, suggestions }: DrillOutcome, column: DrillColumn,
   const replaced = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
   return [
     ...layOutParagraph("Change", [`${formatChange(best.change)}.`, ...replaced]),
-    ...layOutFlags(["Test it with", ...listSetFlags(settings)]),
+    ...layOutFlags(describeTest("it", origin, settings)),
     ...layOutParagraph("Gain", [
       "In that failure:",
       ...describeGain(best, conclusion.failure),
@@ -164,6 +175,7 @@ function concernsLoss(exceededLimit: string): boolean {
 
 function layOutBrief(
   outcome: DrillOutcome,
+  origins: readonly ClusterOrigin[],
   exceeded: readonly string[],
   take: TakeEntries,
   omitted: ReadonlyMap<string, number>,
@@ -177,11 +189,14 @@ function layOutBrief(
   const hidden = omitted.get("exceeded limit");
   const isUntried = outcome.suggestions.length === 0 && columns.some((column) => drawConclusion(column) !== undefined);
   return [
-    ...columns.flatMap((column, at) => [
-      ...(at === 0 ? [] : [""]),
-      ...layOutVerdict(outcome, column, take),
-      ...layOutRemedy(outcome, column, take),
-    ]),
+    ...columns.flatMap((column, at) => {
+      const origin = origins[at] ?? { start: column.setup, flags: [] };
+      return [
+        ...(at === 0 ? [] : [""]),
+        ...layOutVerdict(outcome, column, origin, take),
+        ...layOutRemedy(outcome, column, origin, take),
+      ];
+    }),
     ...(columns.length > 1 && isUntried ? [""] : []),
     ...layOutParagraph("Change", isUntried ? [SUGGEST_HINT] : []),
     "",
@@ -206,6 +221,7 @@ export function formatDrillBrief(
   outcome: DrillOutcome,
   exceeded: readonly string[] = [],
   listsChanges = false,
+  origins: readonly ClusterOrigin[] = [],
 ): string {
   const { table, suggestions } = outcome;
   // The warnings about the input have gone to stderr, and take room in the same terminal.
@@ -213,7 +229,7 @@ export function formatDrillBrief(
     warnings.flatMap((text) => wrap(`Warning: ${text}`, TEXT_COLUMNS)),
   );
   const limit = table.columns.length === 1 ? MAX_BRIEF_LINES - printed.length : Number.POSITIVE_INFINITY;
-  const lines = fitToLines(limit, CUTS, (take, omitted) => layOutBrief(outcome, exceeded, take, omitted));
+  const lines = fitToLines(limit, CUTS, (take, omitted) => layOutBrief(outcome, origins, exceeded, take, omitted));
   const changes = (listsChanges ? table.columns : []).flatMap((column, at) => {
     const section = explainChanges(column, suggestions[at]);
     return section.items.length === 0 ? [] : ["", ...layOutSection(column, section)];

@@ -9,6 +9,7 @@ import { InputError } from "../exit.ts";
 import { applySweptSettings } from "../experiments/parameterSweep.ts";
 import { shortenOptions } from "../experiments/shortLabels.ts";
 import { readScenarioFile } from "../findScenario.ts";
+import type { ClusterOrigin } from "./changeFlags.ts";
 import type { DrillRequest } from "./drillOptions.ts";
 import { replacePreset } from "./presetOverride.ts";
 import { clustersOfScenarios, type InputCluster, numberRepeatedNames } from "./scenarioClusters.ts";
@@ -59,7 +60,11 @@ function nameCombinations(setups: readonly ClusterSetup[], combinations: Combina
 }
 
 /** Throws an {@link InputError} if the scenario or any combination is invalid. */
-export function buildDrillClusters({ scenario, presets, combinations }: DrillRequest): readonly InputCluster[] {
+export function buildDrillClusters({
+  scenario,
+  presets,
+  combinations,
+}: DrillRequest): readonly (InputCluster & ClusterOrigin)[] {
   const base = readCluster(scenario);
   const hasOwnTitle = base.name !== nameSetup(base.setup) && presets.length === 0 && combinations.length === 1;
   const clusters = (presets.length === 0 ? [undefined] : presets).flatMap((preset) => {
@@ -69,6 +74,8 @@ export function buildDrillClusters({ scenario, presets, combinations }: DrillReq
     return nameCombinations(setups, combinations).map((name, at) => ({
       name: hasOwnTitle ? base.name : name,
       setup: present(setups[at], "a setup"),
+      start: start.setup,
+      flags: present(combinations[at], "a combination"),
       warnings: [...base.warnings, ...start.warnings],
     }));
   });

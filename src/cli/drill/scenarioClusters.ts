@@ -31,7 +31,7 @@ function describeIgnoredSections(file: ScenarioFile): readonly string[] {
 }
 
 /** Adds a number to every name that an earlier cluster already has. */
-export function numberRepeatedNames(clusters: readonly InputCluster[]): readonly InputCluster[] {
+export function numberRepeatedNames<Cluster extends InputCluster>(clusters: readonly Cluster[]): readonly Cluster[] {
   const taken: string[] = [];
   return clusters.map((cluster) => {
     const name = chooseDistinctName(cluster.name, taken);

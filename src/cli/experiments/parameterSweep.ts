@@ -93,14 +93,18 @@ function readSetting(text: string): readonly SweptSetting[] {
   return parseValues(values).map((value) => ({ key, value }));
 }
 
+/** The same name for both spellings of an option. */
+export function identifyOption(key: string): string {
+  return otherSpellingAt(key.split(".")) === undefined
+    ? (findSettingName(key) ?? key)
+    : key.replace(/\w+$/, (last) => currentSpelling(last));
+}
+
 /** Throws if two flags set the same option, in either spelling. */
 function checkRepeatedKeys(keys: readonly string[]): void {
   const seen = new Map<string, string>();
   for (const key of keys) {
-    const option =
-      otherSpellingAt(key.split(".")) === undefined
-        ? (findSettingName(key) ?? key)
-        : key.replace(/\w+$/, (last) => currentSpelling(last));
+    const option = identifyOption(key);
     const earlier = seen.get(option);
     if (earlier !== undefined) {
       const problem = earlier === key ? "is given twice" : `is the same option as ${earlier}`;
