@@ -41,6 +41,7 @@ function describeMembers(config: RunConfig, members: readonly ControllerMember[]
   const extra = members.filter(({ address }) => !isReplica(address)).length;
   if (extra > 0)
     return `has ${count}: one beside each replica, and ${extra} on ${extra === 1 ? "a node" : "nodes"} assumed to have no replica`;
+  if (memberCount(config) === 1) return "runs on the only data node";
   const isReduced = members.length < (config.shards?.machines ?? config.cluster.replicaCount);
   return `runs on the data machines, with ${count}${isReduced ? ", because the number of voters must be odd" : ""}`;
 }

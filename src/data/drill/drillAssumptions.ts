@@ -5,7 +5,9 @@ import { toSeconds } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { metadataOf, restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
+import { listMemberMachines } from "../../model/protocol/controller/controllerMembers.ts";
 import { type Preset, presetLabel } from "../databases/presets.ts";
+import { countNodes } from "../scenarios/databases/nodeCount.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { describeControllerPlacement } from "./controllerText.ts";
 import { chooseGrace } from "./drillTiming.ts";
@@ -47,7 +49,19 @@ function describeConditions({ faultLength }: DrillColumn, { cluster, workload }:
   ];
 }
 
-function describeTargets({ cluster, shards }: RunConfig, preset: Preset | undefined): readonly string[] {
+function describeOnlyNode(config: RunConfig): readonly string[] {
+  const { cluster, shards } = config;
+  const runsController = cluster.controller !== undefined && listMemberMachines(config).length > 0;
+  return [
+    `${hasLeader(cluster) ? "“The leader” is" : "A failure hits"} the only data node, so clients have no other to try.`,
+    ...(runsController ? ["“The controller is down” leaves that node running."] : []),
+    ...((shards?.count ?? 1) > 1 ? ["Each outage is measured on the worst shard."] : []),
+  ];
+}
+
+function describeTargets(config: RunConfig, preset: Preset | undefined): readonly string[] {
+  const { cluster, shards } = config;
+  if (countNodes(config) === 1) return describeOnlyNode(config);
   if (metadataOf(cluster) !== undefined)
     return [
       "Writes need the leader of the metadata, so a failure of one node is tried on that leader and, if there is one, on another node.",
@@ -69,7 +83,7 @@ function describeClients(config: RunConfig, preset: Preset | undefined): readonl
   const behaviour = config.cluster.controller?.client === "sticky" ? sticky : following;
   const hitsClients = listZoneNames(config).some((zone) => listClientsInZone(config, zone).length > 0);
   return [
-    ...(behaviour === undefined ? [] : [behaviour]),
+    ...(behaviour === undefined || countNodes(config) === 1 ? [] : [behaviour]),
     ...(hitsClients ? ["Every zone has clients. Those in a failed zone are left out."] : []),
   ];
 }
@@ -77,9 +91,11 @@ function describeClients(config: RunConfig, preset: Preset | undefined): readonl
 /** The assumptions that most often decide whether a result applies, the weightiest first. */
 export function listKeyAssumptions(column: DrillColumn): readonly string[] {
   const [config, preset] = [configOfSetup(column.tested), presetOfSetup(column.setup)];
+  const lengths = describeConditions(column, config).slice(0, 1);
+  if (countNodes(config) === 1) return [...describeOnlyNode(config), ...lengths];
   return [
     ...describeClients(config, preset),
-    ...describeConditions(column, config).slice(0, 1),
+    ...lengths,
     ...describeTargets(config, preset),
     ...listSetupAssumptions(column.setup),
   ];

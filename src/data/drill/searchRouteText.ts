@@ -10,6 +10,7 @@ import {
 } from "../../model/protocol/config/effectiveConfig.ts";
 import type { LoadBalancing } from "../../model/protocol/overload/overload.ts";
 import type { Routing } from "../../model/protocol/shards/shards.ts";
+import { countNodes } from "../scenarios/databases/nodeCount.ts";
 import { SEARCH_TARGETS } from "./optionLabels.ts";
 
 const ROUTES: Readonly<Record<LoadBalancing | Routing, string>> = {
@@ -43,5 +44,8 @@ function describeRepeats({ cluster, workload: { askAgainAfter, clientTimeout, re
 }
 
 export function describeSearchRoute(config: RunConfig): readonly string[] {
-  return [describeTarget(config), describeRepeats(config)];
+  return [
+    countNodes(config) === 1 ? "Searches go to the only data node." : describeTarget(config),
+    describeRepeats(config),
+  ];
 }
