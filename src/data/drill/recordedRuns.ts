@@ -3,11 +3,14 @@ import * as z from "zod/mini";
 import { deepEqual } from "../../base/equality.ts";
 import { formatCount, plural } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
-import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
 import { restartTimeOf } from "../../model/protocol/config/effectiveConfig.ts";
 import { PRESETS } from "../databases/presets.ts";
+import { withOption } from "../scenarios/config/optionPaths.ts";
+import { expandSettings } from "../scenarios/databases/databaseSettings.ts";
+import { countNodes } from "../scenarios/databases/nodeCount.ts";
 import { formatRange } from "./cellResult.ts";
-import { checkSetup } from "./clusterSetup.ts";
+import { checkSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import { prepareSetup } from "./drillPlan.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, ClusterSetup, Range, Recovery } from "./drillTypes.ts";
@@ -20,6 +23,7 @@ const searchesSchema = z.tuple([recoverySchema, z.nullable(z.number()), z.number
 const runsSchema = z.array(z.tuple([recoverySchema, z.number(), z.number(), z.optional(searchesSchema)]));
 
 export interface RecordedRun {
+  /** The version, with any conditions in which the run differed from the setup. */
   readonly server: string;
   readonly busyMachine: boolean;
   /** True if the run can show a defect that a later version of the server fixed. */
@@ -56,14 +60,39 @@ function describeRuns(runs: readonly RecordedRun[]): string {
 }
 
 /** Spells out what the drill assumes, so that it makes no difference whether the setup does. */
-function normalize(setup: ClusterSetup): RunConfig {
+function compile(setup: ClusterSetup): RunConfig {
   const config = configWithoutVectors(prepareSetup(setup));
-  return { ...config, cluster: { ...config.cluster, restartTime: restartTimeOf(config.cluster) } };
+  const [{ cluster }, members] = [config, memberCount(config)];
+  const metadata = cluster.metadata && {
+    ...cluster.metadata,
+    voters: Math.min(cluster.metadata.voters ?? members, members),
+  };
+  return { ...config, cluster: { ...cluster, restartTime: restartTimeOf(cluster), ...(metadata && { metadata }) } };
+}
+
+/** Undefined if the other options need the former shards. */
+function replaceShards(
+  setup: ClusterSetup,
+  replace: (shards: ClusterSetup["shards"]) => ClusterSetup["shards"],
+): ClusterSetup | undefined {
+  const { file } = expandSettings(scenarioOfSetup(withOption(setup, "workload.dataset", undefined)));
+  const checked = checkSetup({ ...file, shards: replace(file.shards) });
+  return checked.ok ? checked.value : undefined;
+}
+
+/** One shard with the usual nodes and options is the same real cluster as a setup without shards. */
+function normalize(setup: ClusterSetup): RunConfig {
+  const config = compile(setup);
+  const unsharded = config.shards?.count === 1 && replaceShards(setup, () => undefined);
+  if (!unsharded) return config;
+  const plain = compile(unsharded);
+  const usual = replaceShards(setup, () => ({ count: 1, machines: countNodes(plain) }));
+  return usual && deepEqual(compile(usual), config) ? plain : config;
 }
 
 const configs = new Map<Recording, RunConfig | undefined>();
 /** The page asks again for every cell whenever a result arrives. */
-const matches = new WeakMap<ClusterSetup, readonly Recording[]>();
+const matches = new WeakMap<ClusterSetup, Readonly<Record<"exact" | "oneShard", readonly Recording[]>>>();
 
 function readConfig(recording: Recording): RunConfig | undefined {
   if (!configs.has(recording)) {
@@ -82,10 +111,17 @@ function findRecordings(setup: ClusterSetup): readonly Recording[] {
   );
 }
 
-/** The real runs of this failure with exactly this setup, however it is spelled. */
+function findWithOneShard(setup: ClusterSetup): readonly Recording[] {
+  const { count = 1, machines } = configWithoutVectors(setup).shards ?? {};
+  const single = count > 1 && replaceShards(setup, (shards) => ({ ...shards, count: 1, machines }));
+  return single ? findRecordings(single).map((one) => ({ ...one, server: `${one.server}, with one shard` })) : [];
+}
+
+/** The real runs of this failure with this setup, however it is spelled, or else with one shard on the same nodes. */
 export function listRecordedRuns(setup: ClusterSetup, failure: FailureId): readonly RecordedRun[] {
-  const found = matches.get(setup) ?? findRecordings(setup);
-  matches.set(setup, found);
+  const known = matches.get(setup) ?? { exact: findRecordings(setup), oneShard: findWithOneShard(setup) };
+  matches.set(setup, known);
+  const found = known.exact.some(({ failures }) => failure in failures) ? known.exact : known.oneShard;
   return found.flatMap(({ server, busyMachine, fixed, failures }) =>
     runsSchema.parse(Reflect.get(failures, failure) ?? []).map(([recovery, outageSeconds, lost, searches]) => ({
       server,

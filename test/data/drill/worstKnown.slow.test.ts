@@ -122,9 +122,35 @@ describe("a recording", () => {
   it.each<ClusterSetup>([
     { cluster: { preset: "qdrant", replicas: 2, restartTime: "1s" } },
     { cluster: { preset: "qdrant", settings: { replication_factor: 2, shard_number: 1 } } },
+    { cluster: { preset: "qdrant", settings: { shard_number: 1 } }, shards: { machines: 3 } },
+    { cluster: { preset: "qdrant", settings: { nodes: 3 } }, shards: { count: 1 } },
     planColumn({ name: "Ours", setup: QDRANT }).tested,
   ])("is found for %j", (setup) => {
     expect(listRecordedRuns(setup, TWO_FAIL)).toEqual(listRecordedRuns(QDRANT, TWO_FAIL));
+  });
+
+  it("is found if all nodes are said to vote, but not if fewer do", () => {
+    const list = (voters: number) =>
+      listRecordedRuns({ cluster: { preset: "weaviate", metadata: { voters } } }, "leader-crash");
+    expect(list(3)).toEqual(listRecordedRuns(WEAVIATE, "leader-crash"));
+    expect(list(1)).toEqual([]);
+  });
+
+  it("with one shard counts for more shards, unless the failure has an exact recording", async () => {
+    const setup: ClusterSetup = { cluster: { preset: "qdrant", settings: { nodes: 3 } } };
+    expect(check(await run(setup, [TWO_FAIL]), { maxLost: 0 })).toMatch(/lost 13 .*Qdrant 1\.18\.3.*, with one shard/);
+    const servers = new Set(listRecordedRuns(setup, "leader-isolated").map(({ server }) => server));
+    expect([...servers]).toEqual(["Qdrant 1.18.3 with update_rate_limit=64"]);
+  });
+
+  it.each<ClusterSetup>([
+    { cluster: { preset: "qdrant", settings: { nodes: 4 } } },
+    { cluster: { preset: "qdrant", settings: { nodes: 2, shard_number: 1 } } },
+    { cluster: { preset: "qdrant", settings: { nodes: 3, write_consistency_factor: 2 } } },
+    { ...QDRANT, shards: { count: 1, machines: 3, partialAnswers: true } },
+    { cluster: { preset: "qdrant", controller: { members: ["m1"] } }, shards: { count: 3, machines: 3 } },
+  ])("is not found for %j", (setup) => {
+    expect(listRecordedRuns(setup, TWO_FAIL)).toEqual([]);
   });
 
   it("earns a change nothing by being absent, and qualifies a change that has one", async () => {
