@@ -13,12 +13,12 @@ test("the form explains an impossible cluster, starts a possible one, and Undo t
   await press("Enter");
   const form = page.getByRole("dialog", { name: "Describe your cluster" });
   await expect(form.getByRole("combobox", { name: "Database or mode" })).toBeFocused();
-  await press("o", "Tab", "Tab", "3", "Tab", "Tab", "2", "Tab");
+  await press("o", "Tab", "Tab", "3", "Tab", "3", "Backspace", "2", "Tab", "2", "Tab");
   const machines = form.getByRole("textbox", { name: "Nodes" });
-  await expect(machines).toHaveValue("4");
+  await expect(machines).toHaveValue("2");
   await press("1", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
   await expect(form.getByRole("textbox", { name: "follower_check.timeout" })).toHaveValue("10s");
-  await expect(machines).toHaveAccessibleDescription(/Enter at least 2 machines/);
+  await expect(machines).toHaveAccessibleDescription(/Enter at least 2 nodes/);
   await expectAccessible(page, "the cluster form with a problem");
 
   await press("Tab", "Enter");

@@ -38,6 +38,7 @@ test("a newcomer tests a sharded cluster, watches a zone outage and copies the t
   await page.getByRole("combobox", { name: "Database or mode" }).pressSequentially("OpenS");
   await page.getByRole("textbox", { name: "Shards", exact: true }).fill("3");
   await page.getByRole("textbox", { name: "Zones" }).fill("2");
+  await page.getByRole("textbox", { name: "Nodes" }).fill("4");
   await page.keyboard.press("Enter");
   await expect(table(page)).toContainText("3 shards with 2 copies each");
   await expect(page.getByRole("heading", { level: 2 })).toBeFocused();

@@ -42,12 +42,12 @@ function limitOf(field: keyof ClusterSize, purpose: Purpose): number {
   return (purpose === "stage" ? STAGE_LIMITS : DRILL_LIMITS)[field];
 }
 
-function sizeFormat(field: keyof ClusterSize, purpose: Purpose): FieldFormat<number> {
+function sizeFormat(field: keyof ClusterSize, purpose: Purpose, noun: string = field): FieldFormat<number> {
   const max = limitOf(field, purpose);
   const tooLarge =
     purpose === "stage"
-      ? `The stage can show up to ${max} ${field}. Enter fewer, or use the failover drill, which takes up to ${DRILL_LIMITS[field]}.`
-      : `The drill takes up to ${max} ${field}. Enter fewer.`;
+      ? `The stage can show up to ${max} ${noun}. Enter fewer, or use the failover drill, which takes up to ${DRILL_LIMITS[field]}.`
+      : `The drill takes up to ${max} ${noun}. Enter fewer.`;
   return countFormat(max, tooLarge, field === "shards" || field === "zones");
 }
 
@@ -80,9 +80,9 @@ function peekNodes({ typed }: ClusterDraft, purpose: Purpose): number | undefine
   return "value" in parsed ? parsed.value : undefined;
 }
 
-/** Unless they were chosen on purpose, the shards follow a typed number of nodes as the database's default does. */
-function followNodes(before: ClusterSize, replicas: number, draft: ClusterDraft, purpose: Purpose): number {
-  const [nodes, countShards] = [peekNodes(draft, purpose), presetOfSystem(draft.system)?.database.settings.countShards];
+/** Unless they were chosen on purpose, the shards follow a new number of nodes as the database's default does. */
+function followNodes(before: ClusterSize, nodes: number | undefined, replicas: number, draft: ClusterDraft): number {
+  const countShards = presetOfSystem(draft.system)?.database.settings.countShards;
   if (nodes === undefined || countShards === undefined) return before.shards;
   const isUsual = before.machines === undefined || before.shards === countShards(before.machines, before.replicas);
   return isUsual ? countShards(nodes, replicas) : before.shards;
@@ -97,26 +97,36 @@ export function readSize(
 ): ClusterSize {
   const preset = presetOfSystem(draft.system);
   const hasNodes = preset?.database.settings.countShards !== undefined;
-  const replicas = reader.read("replicas", usualReplicas, sizeFormat("replicas", purpose));
-  const shards = reader.read("shards", followNodes(before, replicas, draft, purpose), sizeFormat("shards", purpose));
+  const noun = preset ? "node" : "machine";
+  const machinesFormat = sizeFormat("machines", purpose, `${noun}s`);
+  const typedNodes = hasNodes ? peekNodes(draft, purpose) : undefined;
+  const replicas = reader.read(
+    "replicas",
+    Math.min(usualReplicas, typedNodes ?? usualReplicas),
+    sizeFormat("replicas", purpose),
+  );
   const zones = reader.read("zones", before.zones, sizeFormat("zones", purpose));
+  // A database keeps its nodes when another field changes, unless they are too few.
+  const formerNodes = preset && (before.machines ?? (hasNodes ? countUsualNodes(preset, usualReplicas) : undefined));
+  const keptNodes = formerNodes && Math.max(formerNodes, replicas, zones);
+  const newNodes = typedNodes === keptNodes ? undefined : typedNodes;
+  const shards = reader.read("shards", followNodes(before, newNodes, replicas, draft), sizeFormat("shards", purpose));
   const size = { shards, replicas, zones, machines: undefined };
+  const usual = keptNodes ?? followMachines(before, size, limitOf("machines", purpose));
   // A scenario file can describe a single shard on several machines.
   const isWhole = shards === 1 && (before.machines === undefined || before.shards > 1);
-  const nodes = isWhole && hasNodes ? countUsualNodes(preset, replicas) : undefined;
-  if (isWhole && (nodes === undefined || reader.read("machines", nodes, sizeFormat("machines", purpose)) === nodes)) {
+  if (isWhole && (!hasNodes || reader.read("machines", usual, machinesFormat) === countUsualNodes(preset, replicas))) {
     const problem = `Each zone needs a replica. Enter at most ${plural(replicas, "zone")}, or at least ${zones} replicas.`;
     if (zones > replicas && reader.problems.shards === undefined) reader.refuse("zones", "replicas", problem);
     return size;
   }
-  const usual = nodes ?? followMachines(before, size, limitOf("machines", purpose));
-  const machines = reader.read("machines", usual, sizeFormat("machines", purpose));
+  const machines = reader.read("machines", usual, machinesFormat);
   if (machines < replicas) {
-    const problem = `Each replica of a shard needs its own machine. Enter at least ${replicas} machines, or fewer replicas.`;
+    const problem = `Each replica of a shard needs its own ${noun}. Enter at least ${replicas} ${noun}s, or fewer replicas.`;
     reader.refuse("machines", "replicas", problem);
   }
   if (machines < zones) {
-    const problem = `Each zone needs a machine. Enter at most ${plural(machines, "zone")}, or at least ${zones} machines.`;
+    const problem = `Each zone needs a ${noun}. Enter at most ${plural(machines, "zone")}, or at least ${zones} ${noun}s.`;
     reader.refuse("zones", "machines", problem);
   }
   return { ...size, machines };

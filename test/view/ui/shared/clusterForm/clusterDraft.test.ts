@@ -20,7 +20,7 @@ describe("a draft", () => {
   it("describes OpenSearch with three shards in two zones by a choice and two numbers", () => {
     expect(edit({}, { shards: "3", zones: "2" }, { system: "opensearch" }).setup).toEqual({
       cluster: { preset: "opensearch", replicas: 2 },
-      shards: { count: 3, machines: 4, zones: 2 },
+      shards: { count: 3, machines: 2, zones: 2 },
     });
   });
 
@@ -29,7 +29,8 @@ describe("a draft", () => {
     expect(edit(qdrant, {}).texts).toMatchObject({ machines: "3", replicas: "2", shards: "1" });
     expect(edit(qdrant, { machines: "4" }).setup?.shards).toEqual({ count: 4, machines: 4 });
     expect(edit(qdrant, { machines: "4", shards: "2" }).setup?.shards).toEqual({ count: 2, machines: 4 });
-    expect(edit(qdrant, { machines: "1" }).problems.machines).toContain("at least 2");
+    expect(edit(qdrant, { machines: "1", replicas: "2" }).problems.machines).toContain("at least 2 nodes");
+    expect(edit(qdrant, { machines: "99" }).problems.machines).toMatch(/up to \d+ nodes/);
     expect(edit({ cluster: { preset: "opensearch" } }, { machines: "3" }).setup?.shards).toEqual({
       count: 1,
       machines: 3,
@@ -39,7 +40,7 @@ describe("a draft", () => {
   it("lets every Weaviate node vote, unless the voters were chosen", () => {
     const weaviate: ClusterSetup = { cluster: { preset: "weaviate" } };
     for (const replicas of [2, 5])
-      expect(edit(weaviate, { replicas: `${replicas}` }).setup).toEqual({ cluster: { preset: "weaviate", replicas } });
+      expect(edit(weaviate, { replicas: `${replicas}` }).setup?.cluster).toEqual({ preset: "weaviate", replicas });
     const single: ClusterSetup = {
       cluster: { preset: "weaviate", settings: { nodes: 3, factor: 1, RAFT_BOOTSTRAP_EXPECT: 1 } },
     };
@@ -246,5 +247,27 @@ describe("the searches of a draft", () => {
     expect(patroni.texts.readPolicy).toBeUndefined();
     expect(configOf(edit({}, { readPolicy: "leader" }, {}, "drill")).cluster.readPolicy).toBe("leader");
     expect(edit({}, {}, { system: "weaviate" }, "drill").texts.readPolicy).toBeUndefined();
+  });
+});
+
+describe.each(["qdrant", "weaviate"] as const)("the nodes of %s", (preset) => {
+  const usual = { cluster: { preset } };
+  const withNodes = (nodes: number) => ({ cluster: { preset, settings: { nodes } } });
+
+  it("stay when another field changes, unless they are too few", () => {
+    expect(edit(withNodes(5), { shards: "1" }).setup?.shards).toEqual({ count: 1, machines: 5 });
+    expect(edit(usual, { shards: "6" }).texts.machines).toBe("3");
+    expect(edit(usual, { replicas: "1" }).texts).toMatchObject({ machines: "3", shards: "1" });
+    expect(edit(usual, { replicas: "4" }).texts).toMatchObject({ machines: "4", shards: "1" });
+  });
+
+  it("change nothing when the displayed number is typed again", () => {
+    expect(edit(usual, { machines: "3" }).setup).toEqual(usual);
+    expect(edit(usual, { replicas: "4", machines: "4" }).texts.shards).toBe("1");
+  });
+
+  it.each([1, 2])("limit the copies to %i as the command line does", (nodes) => {
+    const { setup = {} } = edit(usual, { machines: String(nodes) });
+    expect(configOfSetup(setup)).toEqual(configOfSetup(withNodes(nodes)));
   });
 });

@@ -44,7 +44,7 @@ async function submit(page: HeadlessPage, draft: Partial<ClusterDraft>): Promise
 }
 
 it.each<[ClusterSetup, Partial<ClusterDraft>, ClusterSetup]>([
-  [{}, { system: "opensearch", typed: { shards: "3", zones: "2" } }, SHARDED],
+  [{}, { system: "opensearch", typed: { shards: "3", zones: "2", machines: "4" } }, SHARDED],
   [SHARDED, { typed: { replicas: "3" } }, { ...SHARDED, cluster: { preset: "opensearch", replicas: 3 } }],
   [
     SHARDED,
