@@ -122,8 +122,7 @@ describe("the limits of a drill", () => {
     ...{ failedWrites: zero, failedSearches: zero, partialSearches: zero },
     ...{ lostInTime: zero, lostAfterTimeout: { min: 0, max: 2 }, finished: true, notes: [] },
     ...{ hasOutage: true, recovery: "alone", recoversAlone: true, isolatedClients: [], scenario: BASE },
-    ...{ cause: null, phases: [], recorded: [],
-    realFindings: [], databaseWarnings: [] },
+    ...{ cause: null, phases: [], recorded: [], realFindings: [], databaseWarnings: [] },
     worst: {
       lostWrites: 2,
       lostInTime: 0,
