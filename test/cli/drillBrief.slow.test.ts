@@ -4,6 +4,7 @@ import { present } from "../../src/base/assert.ts";
 import { listDistinctWarnings } from "../../src/cli/drill/briefTable.ts";
 import { formatDrillBrief } from "../../src/cli/drill/drillBrief.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
+import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
@@ -88,6 +89,24 @@ it("keeps the losses when the exceeded limits have no room, and admits to the re
 it("says that other failures lose data despite the remedy", async () => {
   const text = formatDrillBrief(await drill("--preset redis-sentinel"));
   expect(text.replace(/\s+/g, " ")).toMatch(/With this change, \d other failures? loses? data/);
+});
+
+it("says that the remedy also prevents the losses of the other failures", async () => {
+  const text = formatDrillBrief(await drill("--preset patroni"));
+  expect(text.replace(/\s+/g, " ")).toContain("No other simulated failure loses data.");
+});
+
+it("claims the default settings only for a preset that has them and is unchanged", async () => {
+  const claim = /^Default +This result applies to an installation of this size with default settings\.$/m;
+  expect(formatDrillBrief(await drill("--preset patroni"))).toMatch(claim);
+  expect(formatDrillBrief(await drill("--preset patroni-sync"))).not.toMatch(claim);
+  expect(formatDrillBrief(await drill("--preset patroni --set ttl=40", false))).toMatch(/^Default +None of your/m);
+});
+
+it("names the changes in the details when none of them helped", async () => {
+  const outcome = await drill("--preset weaviate");
+  const tried = Number(/No change helped: (\d+)/.exec(formatDrillBrief(outcome))?.[1]);
+  expect(formatDrillDetails(outcome).match(/^ +Tried: /gm)).toHaveLength(tried);
 });
 
 it("tries changes only for the worst failure, and finds what the full search puts first", async () => {

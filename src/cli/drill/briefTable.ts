@@ -16,7 +16,7 @@ const GRAVEST_FIRST: readonly WarnedError[] = ["loss", "recovery", "answers", "a
 export const OMITTED_MARK = "*";
 
 /** Recorded findings begin like this, which is too long for a cell. */
-const REAL_OPENING = /^real servers (were )?/;
+const REAL_OPENING = /^real (servers|searches) (were )?/;
 
 function repeatsRecording(column: DrillColumn, warning: CellWarning): boolean {
   return warning.failures.every((id) => isConfirmed(warning, listRealFindings(column, id)));

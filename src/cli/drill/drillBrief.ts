@@ -69,11 +69,15 @@ function layOutFlags(parts: readonly string[]): readonly string[] {
   );
 }
 
-function layOutDefaults({ setup }: DrillColumn, origin: ClusterOrigin): readonly string[] {
-  if (presetOfSetup(setup) === undefined) return [];
-  const { sentences, settings } = compareWithDefaults(setup);
+function layOutDefaults(column: DrillColumn, origin: ClusterOrigin): readonly string[] {
+  if (presetOfSetup(column.setup) === undefined) return [];
+  const { sentences, settings } = compareWithDefaults(column.setup);
   if (sentences.length === 0)
-    return layOutParagraph("Default", ["No setting here is known to be safer than the database’s default."]);
+    return layOutParagraph("Default", [
+      describeColumn(column, [column]).changes.length === 0
+        ? "This result applies to an installation of this size with default settings."
+        : "None of your changes is known to make this cluster safer than a default installation.",
+    ]);
   const flags = describeTest("the default", origin, settings);
   return [...layOutParagraph("Default", sentences), ...layOutFlags(flags)];
 }
@@ -120,14 +124,15 @@ function layOutRemedy(
   if (best === undefined)
     return [
       ...layOutParagraph("Change", [
-        "In that failure:",
         describeNoSuggestion(search),
-        "--suggest covers all failures.",
+        ...(search.tried.length === 0 ? [] : ["--details lists what was tried."]),
+        "--suggest also tries the other failures.",
       ]),
       // Without a remedy, the cause is the reader's best lead.
       ...layOutParagraph("Cause", [conclusion.cause ?? ""]),
     ];
   const { settings, replaces, caveats } = best.change;
+  const otherLosses = describeOtherLosses(best, conclusion.failure);
   const replaced = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
   return [
     ...layOutParagraph("Change", [`${formatChange(best.change)}.`, ...replaced]),
@@ -135,7 +140,7 @@ function layOutRemedy(
     ...layOutParagraph("Gain", [
       "In that failure:",
       ...describeGain(best, conclusion.failure),
-      ...describeOtherLosses(best, conclusion.failure),
+      ...(otherLosses === undefined ? [] : [otherLosses.text]),
       ...doubts,
     ]),
     ...layOutParagraph("Price", take("price", describePrice(best) ?? [])),

@@ -88,7 +88,7 @@ function describeRealExcess(
 ): readonly string[] {
   if (kind === "loss") return describeExcessLoss(range?.max ?? 0, 0, limits).map((loss) => `real servers ${loss}`);
   const check = (flag: string, limit: Micros | undefined): readonly string[] =>
-    describeExcessTime(range?.max ?? null, limit, { flag, endless: text, lasted: "real servers were wrong for" });
+    describeExcessTime(range?.max ?? null, limit, { flag, endless: text, lasted: "real searches were wrong for" });
   if (kind !== "afterRepair" && kind !== "never") return check("max-wrong-answers", limits.maxWrongAnswers);
   return side === "writes" ? check("max-outage", limits.maxOutage) : check("max-search-outage", limits.maxSearchOutage);
 }

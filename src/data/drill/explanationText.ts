@@ -112,7 +112,10 @@ function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly
   });
   const helpless = [...searches]
     .filter(([, { suggestions }]) => suggestions.length === 0)
-    .map(([failure, search]) => ({ title: nameFailure(failure, column).title, lines: [describeNoSuggestion(search)] }));
+    .map(([failure, search]) => ({
+      title: nameFailure(failure, column).title,
+      lines: [describeNoSuggestion(search), ...search.tried.map(({ title }) => `Tried: ${title}.`)],
+    }));
   return [...changes, ...helpless];
 }
 

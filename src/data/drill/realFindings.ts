@@ -51,11 +51,13 @@ function findWorseRecovery(runs: Runs, side: RealFinding["side"], simulated: Rec
 function findWrongAnswers(runs: Runs, { searches: { wrongSeconds } }: CellResult): readonly RealFinding[] {
   const endless = runs.filter(({ searches }) => searches?.wrongSeconds === null);
   if (endless.length > 0 && Number.isFinite(wrongSeconds.max))
-    return [{ side: "searches", kind: "staysWrong", text: "real servers stayed wrong", servers: listServers(endless) }];
+    return [
+      { side: "searches", kind: "staysWrong", text: "real searches stayed wrong", servers: listServers(endless) },
+    ];
   const wrong = runs.filter(({ searches }) => searches?.wrongSeconds);
   if (wrong.length === 0 || wrongSeconds.max > 0) return [];
   const range = findRange(wrong.map(({ searches }) => searches?.wrongSeconds ?? 0));
-  const text = `real servers were wrong for ${formatSearchSeconds(range)}`;
+  const text = `real searches were wrong for ${formatSearchSeconds(range)}`;
   return [{ side: "searches", kind: "wrong", range, text, servers: listServers(wrong) }];
 }
 

@@ -86,7 +86,7 @@ describe("a recording", () => {
 
   it("adds wrong answers and unsearchable items", async () => {
     const qdrant = await run(QDRANT, ["leader-pause"]);
-    expect(check(qdrant, { maxWrongAnswers: seconds(1) })).toContain("real servers were wrong for 2 s");
+    expect(check(qdrant, { maxWrongAnswers: seconds(1) })).toContain("real searches were wrong for 2 s");
     expect(check(qdrant, { maxWrongAnswers: seconds(2) })).toBe("");
     const weaviate = await run(WEAVIATE, ["leader-crash"]);
     expect(check(weaviate, { maxWrongAnswers: seconds(600) })).toContain("real servers left 1 item unsearchable");

@@ -20,12 +20,23 @@ export function findRemedyColumn({ columns: [column, ...others] }: DrillTable): 
   return (configOfSetup(column.tested).shards?.count ?? 1) > MAX_SHARDS_FOR_REMEDY ? undefined : column;
 }
 
+interface OtherLosses {
+  /** The number of other failures that lose data after the change. */
+  readonly remaining: number;
+  readonly text: string;
+}
+
 /** A gain is about one failure, so this says what the remedy leaves of the losses in the others. */
-export function describeOtherLosses({ own }: Suggestion, failure: FailureId): readonly string[] {
-  const { length } = listKnownResults(own).filter((result) => result.id !== failure && hasLoss(result));
-  return length === 0
-    ? []
-    : [`With this change, ${plural(length, "other failure loses", "other failures lose")} data.`];
+export function describeOtherLosses({ original, own }: Suggestion, failure: FailureId): OtherLosses | undefined {
+  const count = (column: DrillColumn): number =>
+    listKnownResults(column).filter((result) => result.id !== failure && hasLoss(result)).length;
+  const remaining = count(own);
+  if (remaining > 0)
+    return {
+      remaining,
+      text: `With this change, ${plural(remaining, "other failure loses", "other failures lose")} data.`,
+    };
+  return count(original) === 0 ? undefined : { remaining, text: "No other simulated failure loses data." };
 }
 
 /** Gives the first result of `findSuggestions`, without the runs for the prices of the others. */

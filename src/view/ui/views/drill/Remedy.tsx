@@ -31,6 +31,7 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
   const worst = conclusion && { column: 0, failure: conclusion.failure };
   // A provisional change can still be overtaken, or turn out to lose data.
   const best = search?.status === "complete" ? search.value.suggestions[0] : undefined;
+  const otherLosses = best && worst && describeOtherLosses(best, worst.failure);
   const select = (cell: SelectedCell): void => {
     flushSync(() => drill.select(cell));
     document.getElementById(identifyCell(cell))?.focus();
@@ -58,12 +59,9 @@ export function Remedy({ work: { status, value: table } }: { readonly work: Work
               <SuggestionItem table={table} selected={worst} suggestion={best} Title="h4" />
             </ul>
           )}
-          {best &&
-            describeOtherLosses(best, worst.failure).map((text) => (
-              <p key={text} className="small warning">
-                {text}
-              </p>
-            ))}
+          {otherLosses && (
+            <p className={otherLosses.remaining > 0 ? "small warning" : "small quiet"}>{otherLosses.text}</p>
+          )}
           {search && <SuggestionStatus work={search} column={column} purpose="remedy" />}
         </>
       )}
