@@ -24,6 +24,15 @@ describe("exposure", () => {
     expect(runUntil("40s")).toMatchObject({ stoppedShardNames: ["A"], stoppedAtEnd: [] });
   });
 
+  it("keeps calling a shard recovered if the run ends during a later, ordinary election", () => {
+    const actions = [...actOn("1s", "crash", "m1", "m2"), ...actOn("5s", "restart", "m1", "m2")];
+    for (const machine of ["m1", "m2", "m3"]) {
+      const scenario = { cluster: { preset: "etcd" }, shards: oneShard, until: "30100ms" };
+      const { exposure } = simulate({ ...scenario, actions: [...actions, ...actOn("30s", "crash", machine)] });
+      expect(exposure).toMatchObject({ stoppedShardNames: ["A"], stoppedAtEnd: [] });
+    }
+  });
+
   it("counts a shard whose replicas are all dead, and fails requirements on it", () => {
     const exposure = {
       underreplicatedSeconds: 9,

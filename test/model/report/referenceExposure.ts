@@ -167,7 +167,8 @@ export function addUpExposure(intervals: readonly Interval[]): NonNullable<Repor
     stoppedShards: names("stopped").length,
     stoppedShardNames: names("stopped"),
     stoppedAtEnd: [..."ABCDEFGH"].filter(
-      (name, shard) => names("stopped").includes(name) && !intervals.at(-1)?.shards[shard]?.writable,
+      (_, shard) =>
+        intervals.map(({ shards }) => shards[shard]).findLast((one) => one?.stopped || one?.writable)?.stopped,
     ),
   };
 }

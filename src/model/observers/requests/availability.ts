@@ -13,6 +13,8 @@ export class AvailabilityMeter {
   #unavailable = ZERO;
   #since: Micros;
   #isAvailable = false;
+  #isServing = false;
+  #servedUntil = ZERO;
 
   constructor(cluster: LocalCluster) {
     this.#state = cluster.state;
@@ -20,6 +22,7 @@ export class AvailabilityMeter {
     this.#access = new WriteAccess(cluster, (at) => {
       this.#account(at);
       this.#isAvailable = this.canAcknowledge();
+      this.#isServing = this.#isAvailable || this.canServe();
     });
     this.observer = this.#access.observer;
   }
@@ -37,6 +40,12 @@ export class AvailabilityMeter {
     return this.#state.members.some((member) => this.#access.canServe(member));
   }
 
+  /** True if `canServe` has held at some time after `at`. */
+  hasServedSince(at: Micros): boolean {
+    this.#access.flush();
+    return this.canServe() || this.#servedUntil > at;
+  }
+
   unavailable(): Micros {
     this.#access.flush();
     this.#account(this.#state.now);
@@ -45,6 +54,7 @@ export class AvailabilityMeter {
 
   #account(now: Micros): void {
     if (!this.#isAvailable) this.#unavailable = after(this.#unavailable, between(this.#since, now));
+    if (this.#isServing) this.#servedUntil = now;
     this.#since = now;
   }
 }
