@@ -51,7 +51,10 @@ function renderSettings(database: Database): readonly string[] {
   const refused = [
     ...Object.entries(notSimulated).map(([key, why]) => {
       const fixed = findFixed(database.settings, key);
-      return [formatName(key, fixed?.prefix), fixed ? `${why} Only \`${fixed.value}\` is accepted.` : why];
+      const accepted = fixed?.valueIn
+        ? `the simulated value is accepted, which is \`${fixed.value}\` in the preset`
+        : `\`${fixed?.value}\` is accepted`;
+      return [formatName(key, fixed?.prefix), fixed ? `${why} Only ${accepted}.` : why];
     }),
     ...rows.flatMap((row) =>
       Object.entries(row.notSimulated ?? {}).map(([value, why]) => [formatName(`${row.name}=${value}`), why]),

@@ -179,7 +179,7 @@ export const REDIS_SETTINGS: SettingTable = {
       name: "quorum",
       prefix: "sentinel.",
       value: 2,
-      when: (config) => countVotesToElect(listControllerMembers(config).length || 3) === 2,
+      valueIn: (config) => countVotesToElect(listControllerMembers(config).length || 3),
     },
     { name: "appendfsync", value: "always" },
     { name: "replica-priority", value: 100 },

@@ -107,6 +107,8 @@ type SettingName = Pick<SettingRow, "name" | "prefix" | "otherNames">;
 
 interface FixedSetting extends SettingName {
   readonly value: SettingValue;
+  /** Absent if the value does not depend on the cluster. Otherwise, `value` is that of the preset. */
+  readonly valueIn?: (config: MappedConfig) => SettingValue;
   /** Reads other spellings of the value. Switches and plain words need none. */
   readonly format?: ValueFormat<SettingValue>;
   /** Absent if the simulation has this value in every cluster. */

@@ -137,8 +137,9 @@ function checkFixed(expanded: ExpandedSettings, preset: Preset, settings: object
     const fixed = findFixed(preset.database.settings, name);
     if (fixed === undefined) continue;
     const holds = fixed.when?.(buildMappedConfig(expanded.file)) ?? true;
-    if (holds && hasFixedValue(fixed, value)) continue;
-    const assumption = holds ? ` The results then assume ${name}=${fixed.value}.` : "";
+    const assumed = fixed.valueIn?.(buildMappedConfig(expanded.file)) ?? fixed.value;
+    if (holds && hasFixedValue({ ...fixed, value: assumed }, value)) continue;
+    const assumption = holds ? ` The results then assume ${name}=${assumed}.` : "";
     return { ...expanded, ...settingProblem(name, `${explainUnknownSetting(name, preset)}${assumption}`) };
   }
   return expanded;

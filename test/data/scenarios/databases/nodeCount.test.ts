@@ -86,6 +86,13 @@ it.each([
   expect(configOfSetup(create(preset, flags))).toEqual(configOfSetup(create(preset)));
 });
 
+it("accepts the majority of five Sentinels as their quorum", () => {
+  const five = { nodes: 5, "cluster.controller.members": "shared" };
+  expect(configOfSetup(create("redis-sentinel", { ...five, quorum: 3 }))).toEqual(
+    configOfSetup(create("redis-sentinel", five)),
+  );
+});
+
 it.each([
   ["qdrant", { nodes: 0 }, "at least 1"],
   [
@@ -101,7 +108,7 @@ it.each([
   ["mongodb", { "arbiter.enabled": true }, "An arbiter would vote"],
   ["qdrant", { wait: false }, "less safe than any result here"],
   ["weaviate", { RAFT_BOOTSTRAP_EXPECT: 5 }, "only 3 nodes"],
-  ["redis-sentinel", { nodes: 5, "cluster.controller.members": "shared", quorum: 2 }, "is not simulated"],
+  ["redis-sentinel", { nodes: 5, "cluster.controller.members": "shared", quorum: 2 }, "then assume quorum=3"],
 ] as const)("explains why %s cannot have %j", (preset, flags, message) => {
   expect(() => create(preset, flags)).toThrow(message);
 });
