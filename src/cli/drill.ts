@@ -14,8 +14,10 @@ import { DRILL_HELP, type DrillRequest, readDrillOptions } from "./drill/drillOp
 import { buildDrillReport } from "./drill/drillReport.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
+import { wrap } from "./drill/tableLayout.ts";
 import { runCommand, warn } from "./exit.ts";
 import { type ProcessPool, withProcessPool } from "./processPool.ts";
+import { TEXT_COLUMNS } from "./textLayout.ts";
 
 /** Gives each warning once, with the names of its clusters unless it concerns all of them. */
 function listWarnings({ columns }: DrillTable): readonly string[] {
@@ -54,7 +56,9 @@ function formatOutput(
 ): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
   if (format === "text")
-    return details ? formatDrillDetails(outcome, exceeded) : formatDrillBrief(outcome, exceeded, suggest, origins);
+    return details
+      ? formatDrillDetails(outcome, exceeded, origins)
+      : formatDrillBrief(outcome, exceeded, suggest, origins);
   const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }
@@ -63,7 +67,11 @@ async function main(args: readonly string[]): Promise<number> {
   const request = readDrillOptions(args);
   const clusters = buildDrillClusters(request);
   const plan = planDrill(clusters, request.seeds);
-  warn(listWarnings(plan).map(removeControlCharacters));
+  // A program that reads stderr gets one line for each warning.
+  warn(
+    listWarnings(plan).map(removeControlCharacters),
+    process.stderr.isTTY ? (text) => wrap(text, TEXT_COLUMNS) : undefined,
+  );
   const outcome = await runOnAllCores(plan, request);
   const report = buildDrillReport(outcome);
   const exceeded = listExceededLimits(report, request).map(removeControlCharacters);

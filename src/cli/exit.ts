@@ -18,8 +18,8 @@ export function reportProblem(problem: string): 2 {
   return 2;
 }
 
-export function warn(warnings: readonly string[]): void {
-  for (const warning of warnings) console.error(`Warning: ${warning}`);
+export function warn(warnings: readonly string[], toLines = (text: string): readonly string[] => [text]): void {
+  for (const warning of warnings) console.error(toLines(`Warning: ${warning}`).join("\n"));
 }
 
 /** Reports the error that ends a command. Returns its exit code. */

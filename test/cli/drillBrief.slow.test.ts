@@ -12,6 +12,7 @@ import { type DrillOutcome, executeDrill } from "../../src/cli/drill/executeDril
 import { measureWidth } from "../../src/cli/textLayout.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
 import { drawConclusion } from "../../src/data/drill/conclusion.ts";
+import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { findSuggestions } from "../../src/data/drill/suggestions/findSuggestions.ts";
 import { findRemedyColumn } from "../../src/data/drill/suggestions/remedy.ts";
@@ -100,13 +101,30 @@ it("claims the default settings only for a preset that has them and is unchanged
   const claim = /^Default +This result applies to an installation of this size with default settings\.$/m;
   expect(formatDrillBrief(await drill("--preset patroni"))).toMatch(claim);
   expect(formatDrillBrief(await drill("--preset patroni-sync"))).not.toMatch(claim);
-  expect(formatDrillBrief(await drill("--preset patroni --set ttl=40", false))).toMatch(/^Default +None of your/m);
+  expect(formatDrillBrief(await drill("--preset patroni --set ttl=40", false))).toMatch(/^Default .* your changes/m);
 });
 
 it("names the changes in the details when none of them helped", async () => {
   const outcome = await drill("--preset weaviate");
   const tried = Number(/No change helped: (\d+)/.exec(formatDrillBrief(outcome))?.[1]);
   expect(formatDrillDetails(outcome).match(/^ +Tried: /gm)).toHaveLength(tried);
+});
+
+it("advises a third copy if the failure of one of two copies stops the writes", async () => {
+  const text = formatDrillBrief(await drill("--preset cassandra --set replication_factor=2"));
+  expect(text).toMatch(/^Worst +If a replica .*, writes stop until the fault ends\.$/m);
+  expect(text).toMatch(/^Change +Add a replica, for 3 in all\.$/m);
+});
+
+it("keeps the conclusion, the default and the other losses in the details and in Markdown", async () => {
+  const outcome = await drill("--preset qdrant");
+  const [details, markdown] = [formatDrillDetails(outcome), formatDrillMarkdown(outcome.table, outcome)];
+  for (const text of [details, markdown]) {
+    expect(text).toContain("If any replica (“the leader”) is isolated");
+    expect(text).toContain("--set nodes=3 --set replication_factor=1");
+  }
+  expect(markdown).toContain("No other simulated failure loses data.");
+  expect(details).toContain("Changes were tried only for the worst failure. Add --suggest");
 });
 
 it("tries changes only for the worst failure, and finds what the full search puts first", async () => {

@@ -76,7 +76,7 @@ function layOutDefaults(column: DrillColumn, origin: ClusterOrigin): readonly st
     return layOutParagraph("Default", [
       describeColumn(column, [column]).changes.length === 0
         ? "This result applies to an installation of this size with default settings."
-        : "None of your changes is known to make this cluster safer than a default installation.",
+        : "This result includes your changes, so a default installation can behave differently.",
     ]);
   const flags = describeTest("the default", origin, settings);
   return [...layOutParagraph("Default", sentences), ...layOutFlags(flags)];
@@ -110,23 +110,23 @@ function layOutVerdict(
 }
 
 function layOutRemedy(
-  { table, suggestions }: DrillOutcome,
+  { table, suggestions, isRemedyOnly }: DrillOutcome,
   column: DrillColumn,
   origin: ClusterOrigin,
   take: TakeEntries,
 ): readonly string[] {
   const conclusion = drawConclusion(column);
   const search = conclusion && suggestions[table.columns.indexOf(column)]?.get(conclusion.failure);
-  if (conclusion === undefined || search === undefined) return [];
+  if (conclusion === undefined || suggestions.length === 0) return [];
   const doubts = conclusion.isOnlyReal ? [UNTESTED_REMEDY] : [];
-  const [best] = search.suggestions;
-  if (best === undefined && conclusion.isOnlyReal) return layOutParagraph("Change", doubts);
+  const best = search?.suggestions[0];
+  if (search === undefined || (best === undefined && conclusion.isOnlyReal)) return layOutParagraph("Change", doubts);
   if (best === undefined)
     return [
       ...layOutParagraph("Change", [
         describeNoSuggestion(search),
         ...(search.tried.length === 0 ? [] : ["--details lists what was tried."]),
-        "--suggest also tries the other failures.",
+        ...(isRemedyOnly ? ["--suggest also tries the other failures."] : []),
       ]),
       // Without a remedy, the cause is the reader's best lead.
       ...layOutParagraph("Cause", [conclusion.cause ?? ""]),

@@ -1,6 +1,7 @@
 /** The output of `--details`: every note, warning, assumption and cause. */
 
 import { removeControlCharacters } from "../../data/controlCharacters.ts";
+import { drawConclusion } from "../../data/drill/conclusion.ts";
 import {
   DIFFERENCES_TITLE,
   describeColumn,
@@ -12,12 +13,15 @@ import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
 import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
 import { listFailureRows } from "../../data/drill/textTable.ts";
+import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
 import { TEXT_COLUMNS } from "../textLayout.ts";
+import { type ClusterOrigin, describeTest } from "./changeFlags.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 import { GAP, layOutClusters, wrap } from "./tableLayout.ts";
 
 export const FAILED_HEADING = "FAILED (exit code 3)";
 export const SUGGEST_HINT = "No change was tried. Add --suggest to try some.";
+const REMEDY_HINT = "Changes were tried only for the worst failure. Add --suggest for more changes and failures.";
 
 function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): readonly string[] {
   const search = searches[table.columns.indexOf(column)];
@@ -50,11 +54,30 @@ export function layOutSection({ name }: DrillColumn, { heading, items, note }: T
   ];
 }
 
-export function formatDrillDetails(outcome: DrillOutcome, exceeded: readonly string[] = []): string {
-  const { table, suggestions } = outcome;
+/** The worst result, and how the cluster compares with a default installation. */
+function layOutOpening({ table }: DrillOutcome, column: DrillColumn, origin?: ClusterOrigin): readonly string[] {
+  const { sentences, settings } = compareWithDefaults(column.setup);
+  const text = [drawConclusion(column)?.text ?? [], sentences].flat().join(" ");
+  if (text === "") return [];
+  const flags = describeTest("the default", origin ?? { start: column.setup, flags: [] }, settings).join(" ");
+  return [
+    ...wrap(table.columns.length === 1 ? text : `${column.name}: ${text}`, TEXT_COLUMNS),
+    ...(flags === "" ? [] : [removeControlCharacters(flags)]),
+  ];
+}
+
+export function formatDrillDetails(
+  outcome: DrillOutcome,
+  exceeded: readonly string[] = [],
+  origins: readonly ClusterOrigin[] = [],
+): string {
+  const { table, suggestions, isRemedyOnly } = outcome;
   const { headline, detail } = summarizeDrill(table);
   const blocks = [
     [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
+    ...table.columns
+      .map((column, at) => layOutOpening(outcome, column, origins[at]))
+      .filter(({ length }) => length > 0),
     layOutClusters(table.columns, listFailureRows),
     wrap(describeMethod(table), TEXT_COLUMNS),
     ...table.columns.flatMap((column, at) => [
@@ -62,6 +85,7 @@ export function formatDrillDetails(outcome: DrillOutcome, exceeded: readonly str
       ...listExplanations(column, suggestions[at]).map((section) => layOutSection(column, section)),
     ]),
     ...(suggestions.length === 0 ? [[SUGGEST_HINT]] : []),
+    ...(isRemedyOnly ? [[REMEDY_HINT]] : []),
     ...(exceeded.length === 0 ? [] : [[FAILED_HEADING, ...exceeded.map((line) => GAP + line)]]),
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;

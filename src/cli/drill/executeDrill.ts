@@ -30,6 +30,8 @@ export interface DrillOutcome {
   readonly searches: readonly LossSearch[];
   /** One for each column, or empty if no changes were tried. */
   readonly suggestions: readonly ColumnSuggestions[];
+  /** True if `suggestions` has only the best change for the worst failure. */
+  readonly isRemedyOnly?: boolean;
 }
 
 /** The suggestions for different failures need many of the same trials. */
@@ -91,5 +93,5 @@ export async function executeDrill(
     }
     if (findLoss || diskLoss) searches.push(await findShortestLoss(column, diskLoss, runner, reportSearch));
   }
-  return { table, searches, suggestions };
+  return { table, searches, suggestions, isRemedyOnly: !suggest && suggestions.length > 0 };
 }

@@ -46,12 +46,17 @@ const SEARCH_OUTAGE_ERROR_SECONDS = 2;
 
 /** True if the worst finding of these cells concerns searches rather than writes. */
 export function areSearchesWorse(...results: readonly CellResult[]): boolean {
-  const [worst] = results.flatMap(({ searches }) => listFindings(searches)).sort(compareFindings);
+  const findings = results.flatMap(({ searches }) => listFindings(searches)).sort(compareFindings);
+  const [worst] = findings;
   if (worst === undefined) return false;
   return results.every((result) => {
     if (hasLoss(result)) return false;
-    if (result.recovery !== "alone")
-      return worst.grade > GRADES[result.recovery === "never" ? "neverResumes" : "untilRepair"];
+    if (result.recovery !== "alone") {
+      const stop = GRADES[result.recovery === "never" ? "neverResumes" : "untilRepair"];
+      // Replicas that only differ after one failure must not hide that another failure stops the writes.
+      const rivals = [...listFindings(result.searches), ...findings.filter(({ finding }) => finding !== "neverAgrees")];
+      return rivals.some(({ grade }) => grade > stop);
+    }
     if (!result.hasOutage || worst.grade > GRADES.temporary) return true;
     return worst.weight > result.writeOutageSeconds.max + (worst.finding === "fails" ? SEARCH_OUTAGE_ERROR_SECONDS : 0);
   });

@@ -71,8 +71,9 @@ function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
     return `writes lost in ${losing.count} of ${failures}${losing.source}${describeMore("late writes", late)}.`;
   if (late.count > 0) return `only late writes lost, in ${late.count} of ${failures}.`;
   const stopped = tally(results, ({ recovery }) => recovery !== "alone");
+  const length = results.some(({ recovery }) => recovery === "never") ? "indefinitely" : "until the fault ends";
   if (stopped.count > 0)
-    return `no writes lost in ${failures}, but ${plural(stopped.count, "stops", "stop")} writes indefinitely${stopped.source}.`;
+    return `no writes lost in ${failures}, but ${plural(stopped.count, "stops", "stop")} writes ${length}${stopped.source}.`;
   const longest = Math.max(
     ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
   );

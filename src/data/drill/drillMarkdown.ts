@@ -7,11 +7,13 @@ import { drawConclusion } from "./conclusion.ts";
 import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
 import type { DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
-import { type ColumnSuggestions, listExplanations, type TextItem } from "./explanationText.ts";
+import { type ColumnSuggestions, listExplanations, listSetFlags, type TextItem } from "./explanationText.ts";
 import { describeLossSearch } from "./lossSearchText.ts";
 import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
+import { describeOtherLosses } from "./suggestions/remedy.ts";
 import { formatChange } from "./suggestions/suggestionText.ts";
 import { listFailureRows, type Phrase } from "./textTable.ts";
+import { compareWithDefaults } from "./vendorDefaults.ts";
 
 interface MarkdownOptions {
   /** For each column, its search for a lost write, if there was one. */
@@ -53,7 +55,9 @@ function formatListBlock(title: string, items: readonly string[]): readonly stri
 /** What a reader needs to know about a column before reading the table. */
 function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): string {
   const sentences = listColumnSentences(describeColumn(column, all));
-  return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}`;
+  const flags = listSetFlags(compareWithDefaults(column.setup).settings).join(" ");
+  const test = flags === "" ? "" : ` These settings test a default installation: ${formatMarkdownCode(flags)}`;
+  return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}${test}`;
 }
 
 function formatConclusion(column: DrillColumn, suggestions: ColumnSuggestions | undefined): readonly string[] {
@@ -61,8 +65,10 @@ function formatConclusion(column: DrillColumn, suggestions: ColumnSuggestions | 
   if (conclusion === undefined) return [];
   const { failure, text, isOnlyReal } = conclusion;
   const best = isOnlyReal ? undefined : suggestions?.get(failure)?.suggestions[0];
+  const otherLosses = best && describeOtherLosses(best, failure);
   const remedy =
-    best && ` **What to change:** ${escapeMarkdown(formatChange(best.change))}. Its gain and price follow the table.`;
+    best &&
+    ` **What to change:** ${escapeMarkdown(formatChange(best.change))}. Its gain and price follow the table.${otherLosses ? ` ${otherLosses.text}` : ""}`;
   return [`**Worst result of ${escapeMarkdown(column.name)}:** ${escapeMarkdown(text)}${remedy ?? ""}`];
 }
 

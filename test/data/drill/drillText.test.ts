@@ -91,5 +91,5 @@ describe("the drill's Markdown", () => {
 
 it("does not praise a cluster that loses nothing because it stops", async () => {
   const { headline } = summarizeDrill(await drillSetup({ cluster: { mode: "sync" } }));
-  expect(headline).toMatch(/^Synchronous: no writes lost in 8 failures, but \d stop writes indefinitely\.$/);
+  expect(headline).toMatch(/^Synchronous: no writes lost in 8 failures, but \d stop writes until the fault ends\.$/);
 });

@@ -101,7 +101,7 @@ describe("a recording", () => {
       cells: harmless.cells.filter((cell) => cell.id === id),
     });
     const idle = select(TWO_FAIL, { cluster: { preset: "opensearch" } });
-    expect(readHeadline(idle)).toContain("1 stops writes indefinitely (seen only on real servers)");
+    expect(readHeadline(idle)).toContain("1 stops writes until the fault ends (seen only on real servers)");
     expect(check(idle, { maxOutage: seconds(600) })).toContain("real servers stopped writes until the repair");
     expect(check(idle, { maxSearchOutage: seconds(600) })).toContain("real servers stopped searches");
     const busy = select("leader-pause", {

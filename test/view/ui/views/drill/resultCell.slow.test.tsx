@@ -22,5 +22,7 @@ it("shows what real servers did beside the simulated writes and searches", async
       </tbody>
     </table>,
   );
-  expect(screen.getByRole("button")).toHaveTextContent(/real servers lost 6–13 Searches: .* were wrong for 2–3 s/);
+  expect(screen.getByRole("button")).toHaveTextContent(
+    /Writes: .* Searches: .* real servers lost 6–13 real searches were wrong for 2–3 s/,
+  );
 });
