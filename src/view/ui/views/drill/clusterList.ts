@@ -32,10 +32,10 @@ interface Place {
 /** The column that has this cluster, or else a new one. A full table gives up its last column. */
 export function findPlace(columns: readonly DrillColumn[], setup: ClusterSetup): Place {
   const { tested } = planColumn({ name: "", setup });
-  // One setup may spell out a value that the other takes from its preset.
+  // One setup may spell out a value that the other takes from its preset, and a database can have several presets.
   const index = columns.findIndex(
     (column) =>
-      column.tested.cluster?.preset === tested.cluster?.preset &&
+      presetOfSetup(column.setup)?.database === presetOfSetup(setup)?.database &&
       deepEqual(configOfSetup(column.tested), configOfSetup(tested)),
   );
   if (index >= 0) return { kind: "existing", index };

@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { applyChange } from "../../../../../src/data/drill/suggestions/applyChange.ts";
+import { compareWithDefaults } from "../../../../../src/data/drill/vendorDefaults.ts";
+import { findPlace } from "../../../../../src/view/ui/views/drill/clusterList.ts";
+import { planSetups } from "../../../../support/drills.ts";
+
+it("finds the default of one preset in the column of another preset of the same database", () => {
+  const synchronous = { cluster: { preset: "patroni-sync" } } as const;
+  const usual = present(applyChange(synchronous, compareWithDefaults(synchronous)), "the default");
+  expect(findPlace(planSetups([synchronous]).columns, usual)).toEqual({ kind: "new", index: 1 });
+  const { columns } = planSetups([{ cluster: { preset: "patroni" } }, synchronous]);
+  expect(findPlace(columns, usual)).toEqual({ kind: "existing", index: 0 });
+});
