@@ -107,7 +107,7 @@ type SettingName = Pick<SettingRow, "name" | "prefix" | "otherNames">;
 
 interface FixedSetting extends SettingName {
   readonly value: SettingValue;
-  /** Absent if the value does not depend on the cluster. Otherwise, `value` is that of the preset. */
+  /** Absent if the value does not depend on the cluster. Otherwise, `value` applies to the unchanged preset. */
   readonly valueIn?: (config: MappedConfig) => SettingValue;
   /** Reads other spellings of the value. Switches and plain words need none. */
   readonly format?: ValueFormat<SettingValue>;
