@@ -1,6 +1,6 @@
 import { millis } from "../../base/units.ts";
 import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
-import { FAILURE_IDS } from "../drill/failures.ts";
+import { FAILURE_IDS, type FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
 import { PARTIAL_WRITES, QDRANT_SETTINGS } from "./settings/qdrant.ts";
@@ -13,6 +13,12 @@ const acknowledgesAlone: WarningRule["when"] = (_, { cluster }) => mayDropAllFol
 
 const needsEveryReplica: WarningRule["when"] = (settings, { cluster }) =>
   cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount;
+
+const isAdvised: WarningRule["when"] = (settings, { cluster }) =>
+  cluster.replicaCount === 3 && settings.write_consistency_factor === 2;
+
+/** In every recording of these, three copies with a factor of 2 agreed again. No other setup was recorded. */
+const REPAIRED_FAILURES: readonly FailureId[] = ["follower-then-leader", "leader-isolated"];
 
 const REFUSED_WRITES = {
   obstacle: "minInSync",
@@ -39,25 +45,22 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/lib/storage/src/content_manager/toc/point_ops.rs`,
   },
   {
-    // A node misses no acknowledged write if every write needs every replica.
-    when: (settings, { cluster }) =>
-      settings.write_consistency_factor !== cluster.replicaCount && cluster.replicaCount > 1,
-    failures: FAILURE_IDS.filter((id) => !["none", "controller-down", "disk-loss"].includes(id)),
-    error: "answers",
-    server: SERVER,
-    text: `In ${SERVER}, a node that restarts, wakes or reconnects can answer from stale data for up to 5 s.`,
-    source: `${SOURCE_TREE}/lib/collection/src/shards/replica_set/mod.rs`,
-  },
-  {
     ...REFUSED_WRITES,
     when: (settings) => Number(settings.write_consistency_factor) > 1,
-    failures: FAILURE_IDS.filter((id) => id !== "follower-then-leader"),
+    failures: FAILURE_IDS.filter((id) => !REPAIRED_FAILURES.includes(id)),
   },
   {
-    // Three real copies with a factor of 2 agreed again after this failure. No other setup was recorded.
     ...REFUSED_WRITES,
-    when: (settings, { cluster }) => Number(settings.write_consistency_factor) > (cluster.replicaCount === 3 ? 2 : 1),
-    failures: ["follower-then-leader"],
+    when: (settings, config) => Number(settings.write_consistency_factor) > 1 && !isAdvised(settings, config),
+    failures: REPAIRED_FAILURES,
+  },
+  {
+    when: isAdvised,
+    failures: ["leader-isolated"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, a low update_rate_limit can leave failed writes on the isolated node until you repeat them.`,
+    source: UPDATE_SOURCE,
   },
   {
     when: acknowledgesAlone,
@@ -160,6 +163,8 @@ export const QDRANT: Database = {
           electionTime: "2s",
           keepsTimers: true,
           announcesDown: true,
+          rejoinTime: "2500ms",
+          trustsOwnCopy: true,
         },
       },
       clients: {
@@ -170,6 +175,7 @@ export const QDRANT: Database = {
         "failoverAfter and dropFollowerAfter come from the source code: three attempts, each of which waits 1 s and then 2 s for a health check. Real writes on version 1.18.3 stopped for 8 to 10 s.",
         "A node then disables the silent peer by itself, if write_consistency_factor replicas remain. An election does not restart the attempts (keepsTimers).",
         "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s with the default update_rate_limit on two cores.",
+        "A node that returns answers from its old state until the consensus reaches it (trustsOwnCopy). After a freeze or an isolation, that took 2 to 4 s unless the consensus had elected a new leader meanwhile, and rejoinTime is fitted to those runs.",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
@@ -177,7 +183,7 @@ export const QDRANT: Database = {
         "The simulation assumes that waiting writes never use up update_rate_limit, as with a limit of 64. With the default on two cores, an isolated node of version 1.18.3 began to lose writes only after about 39 s.",
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
         "A real node cannot rejoin with an empty disk, and exits. Without --bootstrap, like the Helm chart’s pod 0, it instead starts a second cluster without collections, and reports that it is ready. The simulation assumes that an operator replaces the node at once.",
-        "A real node that returns answers from stale data, and takes writes, until the consensus reaches it, which took up to 5 s. A simulated replica that restarts redirects requests until then.",
+        "A real node that returns also takes writes until the consensus reaches it. A simulated one only answers searches.",
         "The JavaScript client knows one address, waits 300 s and does not retry. The Python client waits only 5 s, so a pause of 9 s raises errors. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",

@@ -21,13 +21,6 @@ const WEAVIATE_READS: TemplatesByQuorum = {
 const SERVER = "Weaviate 1.39.0";
 const SOURCE_TREE = "https://github.com/weaviate/weaviate/blob/v1.39.0";
 
-const START_WITHOUT_LEADER = {
-  error: "searches",
-  server: SERVER,
-  text: `In ${SERVER}, a node that restarts while Raft has no leader fails searches until one is elected.`,
-  source: "test/real/recordings/weaviate-defaults.json",
-} as const;
-
 const CELL_WARNINGS: readonly WarningRule[] = [
   {
     // The node must stop without a shutdown, and return with its disk.
@@ -37,26 +30,6 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     server: SERVER,
     text: `In ${SERVER}, a crash can leave part of the last batch unsearchable on that node, even after repair.`,
     source: `${SOURCE_TREE}/adapters/repos/db/shard_write_batch_objects.go`,
-  },
-  {
-    when: (_, { cluster }) => cluster.replicaCount > 1,
-    failures: ["leader-isolated"],
-    error: "answers",
-    server: SERVER,
-    text: `In ${SERVER}, writes just after an isolation can reach only one copy, so the healthy nodes miss items too.`,
-    source: `${SOURCE_TREE}/cluster/router/router.go`,
-  },
-  {
-    ...START_WITHOUT_LEADER,
-    when: (_, config) => memberCount(config) > 1,
-    failures: ["leader-restart", "follower-then-leader"],
-  },
-  {
-    // With fewer than three voters, the loss of one leaves no leader.
-    ...START_WITHOUT_LEADER,
-    when: (settings, config) =>
-      memberCount(config) === 2 || (memberCount(config) > 2 && Number(settings.RAFT_BOOTSTRAP_EXPECT) < 3),
-    failures: ["leader-crash", "disk-loss", "rolling-restart"],
   },
   {
     when: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
@@ -121,7 +94,7 @@ export const WEAVIATE: Database = {
         mode: "leaderless",
         readQuorum: 1,
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s", repairDelay: "30s" },
-        metadata: { leaderTimeout: "8s", electionTime: "2s", excludeAfter: "6s" },
+        metadata: { leaderTimeout: "8s", electionTime: "2s", excludeAfter: "6s", neededToStart: true },
       },
       shards: { partialAnswers: false, omitAfter: "6s" },
       clients: {
@@ -131,12 +104,13 @@ export const WEAVIATE: Database = {
         "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer, but silently leaves out a shard that has had no live replica for 6 s. That time is fitted to version 1.39.0.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38. It skips objects that are younger than 30 s.",
         "Every write fetches its schema from the Raft leader, and its level counts only the nodes that gossip believes to be alive. The three times in metadata are fitted to runs of version 1.39.0.",
+        "A node that starts while Raft has no leader accepts connections, but fails searches with “could not find class” until one is elected (neededToStart).",
         "Every node votes unless you set RAFT_BOOTSTRAP_EXPECT. Nodes without a vote follow the source code, and were not recorded on real servers.",
       ],
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
         "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer. While it has objects to send, it repeats every 5 s.",
-        "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts.",
+        "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, so writes just after an isolation can reach only one copy, and the healthy nodes miss items too.",
         "The JavaScript client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",

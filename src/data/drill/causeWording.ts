@@ -176,7 +176,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
           options: ["cluster.replicas"],
         }
       : {
-          clause: "writes waited for a replica that was back before any timeout ran out",
+          clause: `writes waited for a replica that ${hasLeader(cluster) ? "was back before any timeout ran out" : "was restarting"}`,
           // The drill bounds the other restarts, so a shorter restart time need not change them.
           options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
         }),

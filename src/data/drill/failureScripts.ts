@@ -104,7 +104,7 @@ export const restartLeader: FailureScript = (script, options) => {
   script.act({ do: "crash", ...aim, silent: false });
   script.wait(downtime);
   script.act({ do: "restart", ...aim });
-  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later, before any timeout.`;
+  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later${hasLeader(config.cluster) ? ", before any timeout" : ""}.`;
   return { about, repair: [], hazards: ["restart"] };
 };
 

@@ -1,10 +1,12 @@
 /** Says where a cluster's clients send their searches, and what they do if no answer comes. */
 import { plural } from "../../base/formatText.ts";
 import { toMillis, toSeconds } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import {
   anyMayAnswer,
   effectiveReadPolicy,
+  forwardsSearches,
   onlyLeaderAnswers,
   waitsForR,
 } from "../../model/protocol/config/effectiveConfig.ts";
@@ -25,9 +27,13 @@ function describeTarget({ cluster, shards, workload }: RunConfig): string {
   const policy = effectiveReadPolicy(cluster);
   const scope = shards === undefined ? "" : " of each shard";
   if (onlyLeaderAnswers(policy)) return `Searches go to ${SEARCH_TARGETS[policy]}${scope}.`;
-  const route = ROUTES[shards?.routing ?? workload.loadBalancing ?? "nearest"];
+  const unsharded = !hasLeader(cluster) && cluster.leaderless?.rotatingClients ? "roundRobin" : workload.loadBalancing;
+  const route = ROUTES[shards?.routing ?? unsharded ?? "nearest"];
   const exception = cluster.controller?.announcesDown ? ", unless it was declared down" : "";
-  const target = `Searches go to ${route}${scope}${exception}.`;
+  const forwarding = forwardsSearches(cluster)
+    ? " That replica forwards each to a random replica that it believes alive."
+    : "";
+  const target = `Searches go to ${route}${scope}${exception}.${forwarding}`;
   if (waitsForR(cluster))
     return cluster.readQuorum === 1 ? target : `${target} An answer needs ${cluster.readQuorum} replicas.`;
   return policy === "any" ? target : `${target} An answer needs ${SEARCH_TARGETS[policy]}.`;

@@ -71,6 +71,6 @@ function spendBudget({ state: { inHand } }: ClientStepContext, mayOverdraw = fal
 }
 
 function resend(context: ClientStepContext, operation: ClientOperation, to: ReplicaId): void {
-  recordTimeout(context.state.known, operation.target, operation.sentAt, context.at, context.config.workload);
+  recordTimeout(context.state.known, operation.target, operation.sentAt, context.at, context.config);
   sendTo(context, operation, to);
 }

@@ -81,7 +81,9 @@ export function reachesController(
 /** The leading member finds the connections of killed replicas closed. A new one may also restart every silence timer. */
 function resumeWork(state: ClusterState, isElected: boolean): void {
   const { now, members, config } = state;
-  if (isElected && !config.cluster.controller?.keepsTimers) present(state.controller, "a controller").timersSince = now;
+  const controller = present(state.controller, "a controller");
+  if (isElected) controller.electedAt = now;
+  if (isElected && !config.cluster.controller?.keepsTimers) controller.timersSince = now;
   if (config.cluster.controller?.detectsDisconnect !== true) return;
   for (const { id, alive, refuses } of members)
     if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);

@@ -31,9 +31,12 @@ function listEvents(
 }
 
 function informReplica(state: ClusterState, member: Member, { connected, excluded }: MetadataFacts): void {
-  const { lacksMetadata: _, excluded: __, ...faults } = member.conditions;
+  const { lacksMetadata: _, excluded: __, isStarting: wasStarting, ...faults } = member.conditions;
   const peers = excluded.filter((id) => id !== member.id);
-  const known = connected.includes(member.id) ? peers.length > 0 && { excluded: peers } : { lacksMetadata: true };
+  const isStarting = state.config.cluster.metadata?.neededToStart === true && (wasStarting || !member.alive);
+  const known = connected.includes(member.id)
+    ? peers.length > 0 && { excluded: peers }
+    : { lacksMetadata: true, ...(isStarting && { isStarting }) };
   const conditions = { ...faults, ...known };
   if (!deepEqual(conditions, member.conditions)) setConditions(state, member, conditions);
 }

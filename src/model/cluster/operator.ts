@@ -149,13 +149,14 @@ function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void
 
 /**
  * True once a restarted replica follows the leader and has applied everything that was committed at its return. A
- * leaderless replica has caught up once it has received its hints.
+ * leaderless replica has caught up once it has started and received its hints. Nobody waits for hints on a timer.
  */
 export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "target">, id: ReplicaId): boolean {
   const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
   if (member?.disk.peerDisk !== undefined) {
     const keepsFor = ({ alive, disk }: Member) => alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;
-    return member.alive && !state.members.some(keepsFor);
+    const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.members.some(keepsFor);
+    return member.alive && !member.conditions.isStarting && !awaitsHints;
   }
   if (leader === undefined || member?.alive !== true || member.status.leaderId !== leader.id) return false;
   const target: LogIndex = work.target ?? leader.status.commitIndex;

@@ -1,6 +1,7 @@
 /** What a search for everything would return if it reached a replica now. No message is sent, and no state changes. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import { isServing } from "../leaderless/bootstrap.ts";
 import { countedAmong, hasReadQuorum, readReplicas } from "../leaderless/quorums.ts";
 import { mergeVersionsByItem } from "../leaderless/searches.ts";
 import type { LeaderlessState } from "../leaderless/state.ts";
@@ -25,12 +26,12 @@ function answerFrom(replica: AnyReplica): ProbeAnswer {
 }
 
 function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessState[]): ProbeAnswer | undefined {
-  if (coordinator.isBootstrapping) return undefined;
+  if (!isServing(coordinator)) return undefined;
   const asked = readReplicas(coordinator.config);
   const ids: readonly ReplicaId[] = countedAmong(
     coordinator,
     asked,
-    peers.filter(({ isBootstrapping }) => !isBootstrapping).map(({ id }) => id),
+    peers.filter(isServing).map(({ id }) => id),
   );
   const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, asked, ids.slice(0, last + 1)));
   const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, size);

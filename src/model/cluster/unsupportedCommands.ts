@@ -157,7 +157,13 @@ function validateFeature(config: RunConfig, command: Command): Problem {
 
 function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKind<"setLeaderless">): Problem {
   const { cluster } = config;
-  const { antiEntropyInterval, tombstoneGrace, repairDelay = micros(0) } = settings;
+  const {
+    antiEntropyInterval,
+    tombstoneGrace,
+    repairDelay = ZERO,
+    hintInterval = ZERO,
+    forwardSearchesFor = ZERO,
+  } = settings;
   const limits = limitsOf(config);
   return (
     validateRegionalQuorums({ ...cluster, leaderless: settings }) ??
@@ -168,6 +174,8 @@ function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKi
       limits.antiEntropyInterval,
     ) ??
     checkDurationRange("repairDelay", "The repair delay", repairDelay, LIMITS.delay) ??
+    checkDurationRange("hintInterval", "The hint interval", hintInterval, LIMITS.delay) ??
+    checkDurationRange("forwardSearchesFor", "The forwarding time", forwardSearchesFor, LIMITS.delay) ??
     checkDurationRange("tombstoneGrace", "The tombstone grace period", tombstoneGrace, limits.tombstoneGrace)
   );
 }

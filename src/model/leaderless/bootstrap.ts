@@ -1,4 +1,7 @@
-/** With `bootstrap`, a replica that has lost its disk streams the data back before it serves anybody. */
+/**
+ * What a replica must do before it serves anybody. With `bootstrap`, one that has lost its disk streams the data back.
+ * With `neededToStart`, one that starts must reach the metadata's leader.
+ */
 import type { Address } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
@@ -26,10 +29,16 @@ export function finishBootstrap(state: LeaderlessState): void {
   if (state.fetchesFor === undefined) state.fetches = [];
 }
 
+export function isServing({ isBootstrapping, conditions }: LeaderlessState): boolean {
+  return !isBootstrapping && conditions.isStarting !== true;
+}
+
 /** Refuses clients, and ignores the reads of other coordinators. Returns false for any other message. */
 export function turnAwayRequest(context: StepContext, from: Address, message: Message): boolean {
   if (message.kind !== "writeRequest" && message.kind !== "readRequest")
     return message.kind === "askNearest" || (message.kind === "askVersions" && message.under === undefined);
-  send(context, from, { kind: "clientReply", requestId: message.requestId, answer: { kind: "refused" } });
+  // A bootstrapping replica has not opened its port, whereas a starting one accepts the request and fails it.
+  const kind = context.state.isBootstrapping ? "refused" : "noMetadataLeader";
+  send(context, from, { kind: "clientReply", requestId: message.requestId, answer: { kind } });
   return true;
 }

@@ -3,7 +3,7 @@
  * Hints do not count towards W.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, micros } from "../../base/units.ts";
+import { after, earlier, micros, NEVER } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import {
   COORDINATION_TIMEOUT,
@@ -12,6 +12,7 @@ import {
   type Hint,
   type StoredVersion,
 } from "../protocol/leaderless/leaderless.ts";
+import { ownDuration } from "../replica/state.ts";
 import { writeReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import { changeHints, report, type StepContext, send } from "./stepContext.ts";
@@ -38,7 +39,7 @@ export function storeHints(context: StepContext, absent: readonly ReplicaId[], s
   changeHints(context, fresh, state.hints.slice(0, tooMany));
 }
 
-/** Sends the hints for a replica that was just heard from, unless they are already in flight. */
+/** Sends the hints for a replica, unless they are already in flight. */
 export function replayHints(context: StepContext, from: ReplicaId): void {
   const { state, at } = context;
   if (state.hints.length === 0) return;
@@ -49,6 +50,14 @@ export function replayHints(context: StepContext, from: ReplicaId): void {
   const operation = nextOperationNumber(state);
   state.handing.set(from, { operation, until: after(at, COORDINATION_TIMEOUT) });
   send(context, from, { kind: "store", operation, reason: "letter", versions: hints.map(({ stored }) => stored) });
+}
+
+/** With `hintInterval`, hints leave only in these rounds, however early their replica is back. */
+export function runHintRound(context: StepContext): void {
+  const { state, at } = context;
+  const { hintInterval } = leaderlessConfigOf(state.config);
+  state.hintRoundAt = hintInterval ? after(at, ownDuration(state, hintInterval)) : NEVER;
+  for (const to of new Set(state.hints.map((hint) => hint.to))) replayHints(context, to);
 }
 
 /** Deletes the hints that the replica `from` has confirmed. */

@@ -14,6 +14,7 @@ import type { RequestId, Snapshot } from "../protocol/replication/log.ts";
 import { createItemStore } from "../replica/itemStore.ts";
 import { findNearest } from "../vector/exactSearch.ts";
 import { mergeVersion } from "./conflictResolution.ts";
+import { chooseForwardTarget, expectReply } from "./forwarding.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
 import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quorums.ts";
 import { createReadAnswer } from "./reads.ts";
@@ -22,7 +23,7 @@ import type { OpenSearch } from "./state.ts";
 import { reply, type StepContext, send } from "./stepContext.ts";
 import { getVersions, itemIdOf, updateVisibleItems } from "./versionStore.ts";
 
-/** Handles a client's search: asks all replicas for their nearest items. */
+/** Handles a client's search: asks all replicas for their nearest items, or forwards the search to one. */
 export function coordinateSearch(
   context: StepContext,
   client: Address,
@@ -30,6 +31,7 @@ export function coordinateSearch(
   { query, k }: Extract<ReadQuery, { kind: "search" }>,
 ): void {
   const { state, at } = context;
+  const forwardedTo = chooseForwardTarget(context);
   const search: OpenSearch = {
     ...{
       kind: "search",
@@ -40,6 +42,7 @@ export function coordinateSearch(
     },
     ...{ query, k },
     asked: readReplicas(state.config),
+    forwardedTo,
     depth: k,
     lists: [],
     confirming: undefined,
@@ -47,14 +50,17 @@ export function coordinateSearch(
   startSearchRound(context, search);
 }
 
-/** Asks all replicas for their nearest items. Each round has its own number, so that late answers do not count. */
+/** Asks the replicas for their nearest items. Each round has its own number, so that late answers do not count. */
 function startSearchRound(context: StepContext, search: OpenSearch): void {
   const { state } = context;
-  const { query, depth: k, operation } = search;
+  const { query, depth: k, operation, forwardedTo } = search;
   state.open.set(operation, search);
-  for (const other of otherReplicas(state, search.asked))
+  for (const other of otherReplicas(state, forwardedTo === undefined ? search.asked : [forwardedTo])) {
     send(context, other, { kind: "askNearest", operation, query, k });
-  handleNearestReply(context, search, state.id, searchLocally(context, query, k));
+    expectReply(context, other);
+  }
+  if ((forwardedTo ?? state.id) === state.id)
+    handleNearestReply(context, search, state.id, searchLocally(context, query, k));
 }
 
 /** Sorts found items: the nearest first, equal scores by id, and of one item the newest version first. */
@@ -195,5 +201,6 @@ const EMPTY_SNAPSHOT: Snapshot = { lastIncludedIndex: logIndex(0), lastIncludedT
 
 function finish(context: StepContext, search: OpenSearch, found: readonly Neighbour[]): void {
   context.state.open.delete(search.operation);
-  reply(context, search, createReadAnswer(context, { kind: "neighbours", neighbours: found.slice(0, search.k) }));
+  const answer = createReadAnswer(context, { kind: "neighbours", neighbours: found.slice(0, search.k) });
+  reply(context, search, { ...answer, answeredBy: search.forwardedTo ?? answer.answeredBy });
 }

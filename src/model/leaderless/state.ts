@@ -1,7 +1,7 @@
 /** The state of a replica in a leaderless cluster. It is plain data, so a clone of it is a checkpoint. */
 import { type Address, type LogIndex, logIndex, type ReplicaId, type Term, term } from "../../base/ids.ts";
 import { nextBetween, type RngState } from "../../base/rng.ts";
-import { after, type Micros, micros, ZERO } from "../../base/units.ts";
+import { after, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Embedding, Neighbour, WriteOperation } from "../protocol/item.ts";
@@ -71,6 +71,8 @@ export interface OpenSearch extends QuorumQuery {
   readonly kind: "search";
   readonly query: Embedding;
   readonly k: number;
+  /** With `forwardSearchesFor`: the only replica that gets the search. */
+  readonly forwardedTo: ReplicaId | undefined;
   /** Number of nearest items that each replica is asked for. */
   depth: number;
   /** The replicas' lists in the current round; lists from an earlier round, which were shorter, do not count. */
@@ -103,6 +105,10 @@ export interface LeaderlessState extends MachineState, VersionStore {
    * The hint delivery in flight to each replica. It covers hints up to the id `operation`, and times out at `until`.
    */
   readonly handing: Map<ReplicaId, { readonly operation: number; readonly until: Micros }>;
+  /** With `hintInterval`: when the replica next sends its hints. Otherwise `NEVER`. */
+  hintRoundAt: Micros;
+  /** With `forwardSearchesFor`: the peers that owe a reply, and the time from which each counts as down. */
+  readonly convictAt: Map<ReplicaId, Micros>;
   /** Deduplicates writes: the request ids seen since the last start, with their clients' deadlines, oldest first. */
   readonly heard: Map<RequestId, Micros>;
   /** Number of writes that the replica has stamped since its last start; the next field is the last stamp. */
@@ -133,6 +139,12 @@ export function firstAntiEntropyAt({ rng }: Pick<LeaderlessState, "rng">, config
   return after(at, micros(nextBetween(rng, 0, leaderlessConfigOf(config).antiEntropyInterval)));
 }
 
+/** Like {@link firstAntiEntropyAt}, for the first round of hints. */
+export function firstHintRoundAt({ rng }: Pick<LeaderlessState, "rng">, config: ClusterConfig, at: Micros): Micros {
+  const { hintInterval } = leaderlessConfigOf(config);
+  return hintInterval ? after(at, micros(nextBetween(rng, 0, hintInterval))) : NEVER;
+}
+
 /** Makes the state of a replica that starts at time `at` and knows only what is on its disk. */
 export function createLeaderlessReplica(
   id: ReplicaId,
@@ -158,6 +170,8 @@ export function createLeaderlessReplica(
     leaves: buildMerkleTree(snapshot),
     hints: peerDisk?.hints ?? [],
     handing: new Map(),
+    hintRoundAt: firstHintRoundAt({ rng }, config, at),
+    convictAt: new Map(),
     heard: new Map(),
     writes: 0,
     lastStamp: ZERO,

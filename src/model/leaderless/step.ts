@@ -16,8 +16,9 @@ import { lastSyncEnd, nextSyncEnd, type ReplicaProgram, type SyncEffects } from 
 import { applyIndexSetting } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timerScheduling.ts";
 import { handleCompareTrees, handleSendVersions, handleTreesDiffer, startAntiEntropyRound } from "./antiEntropy.ts";
-import { finishBootstrap, startBootstrap, turnAwayRequest } from "./bootstrap.ts";
-import { handleHintsAcknowledged, replayHints } from "./hintedHandoff.ts";
+import { finishBootstrap, isServing, startBootstrap, turnAwayRequest } from "./bootstrap.ts";
+import { convictAllPeers, hearPeer } from "./forwarding.ts";
+import { handleHintsAcknowledged, replayHints, runHintRound } from "./hintedHandoff.ts";
 import { RANGES } from "./merkleTree.ts";
 import { writeReplicas } from "./quorums.ts";
 import {
@@ -31,7 +32,7 @@ import {
 import { coordinateRead, handleReadReply, handleRepairAck } from "./reads.ts";
 import { handleAskNearest, handleAskVersions, handleStoreVersions } from "./replicaHandlers.ts";
 import { coordinateSearch, handleConfirmationReply, handleNearestReply } from "./searches.ts";
-import { createLeaderlessReplica, firstAntiEntropyAt, type LeaderlessState } from "./state.ts";
+import { createLeaderlessReplica, firstAntiEntropyAt, firstHintRoundAt, type LeaderlessState } from "./state.ts";
 import { nextMaintenanceAt, type StepContext } from "./stepContext.ts";
 import { setVersions } from "./versionStore.ts";
 import {
@@ -63,7 +64,7 @@ function effectsOf(state: LeaderlessState, input: ReplicaInput, at: Micros): rea
 }
 
 function handleMessage(context: StepContext, from: Address, message: Message): void {
-  if (context.state.isBootstrapping && turnAwayRequest(context, from, message)) return;
+  if (!isServing(context.state) && turnAwayRequest(context, from, message)) return;
   switch (message.kind) {
     case "writeRequest":
       coordinateWrite(context, from, message);
@@ -71,6 +72,9 @@ function handleMessage(context: StepContext, from: Address, message: Message): v
     case "readRequest":
       if (message.question.kind === "get") coordinateRead(context, from, message.requestId, message.question.id);
       else coordinateSearch(context, from, message.requestId, message.question);
+      break;
+    case "connectionClosed":
+      if (isReplica(from)) context.state.convictAt.set(from, context.at);
       break;
     default:
       // Messages with a term belong to leader-based clusters and are ignored.
@@ -83,8 +87,10 @@ function isLeaderlessMessage(message: Message): message is LeaderlessMessage {
 }
 
 function handleReplicaMessage(context: StepContext, from: ReplicaId, message: LeaderlessMessage): void {
+  hearPeer(context, from);
   // An acknowledgement of hints must not trigger another delivery of those hints.
-  if (message.kind !== "stored" || message.reason !== "letter") replayHints(context, from);
+  const isHintAck = message.kind === "stored" && message.reason === "letter";
+  if (!isHintAck && context.state.hintRoundAt === NEVER) replayHints(context, from);
   switch (message.kind) {
     case "store":
       handleStoreVersions(context, from, message);
@@ -156,6 +162,7 @@ function runMaintenance(context: StepContext): void {
     if (open.kind === "write") timeOutWrite(context, open);
   }
   if (state.compareAt <= at) startAntiEntropyRound(context);
+  if (state.hintRoundAt <= at) runHintRound(context);
   requestRanges(context);
 }
 
@@ -183,6 +190,8 @@ function configure(context: StepContext, config: ClusterConfig): void {
     if (onlyLast) effects.push({ kind: "persist", change: { kind: "versions", id, held: left } });
   }
   state.compareAt = firstAntiEntropyAt(state, config, at);
+  if (config.leaderless?.hintInterval !== before.leaderless?.hintInterval)
+    state.hintRoundAt = firstHintRoundAt(state, config, at);
 }
 
 /** True for a message about data that has to be on disk first, so that no crash makes the message false. */
@@ -231,6 +240,7 @@ export const startLeaderlessReplica: typeof createLeaderlessReplica = (id, confi
   const state = createLeaderlessReplica(id, config, disk, rng, at, conditions);
   planFetches(state, at);
   startBootstrap(state, at);
+  if (at > ZERO && config.leaderless?.forwardSearchesFor) convictAllPeers(state, at);
   return state;
 };
 

@@ -78,8 +78,8 @@ export function changeHints({ state, effects }: StepContext, added: readonly Hin
 }
 
 /** Time at which the replica next has to act by itself. The maps `open` and `unconfirmed` are sorted by time. */
-export function nextMaintenanceAt({ open, unconfirmed, compareAt }: LeaderlessState): Micros {
+export function nextMaintenanceAt({ open, unconfirmed, compareAt, hintRoundAt }: LeaderlessState): Micros {
   const deadline = open.values().next().value?.deadline ?? NEVER;
   const hintAt = unconfirmed.values().next().value ?? NEVER;
-  return earlier(compareAt, earlier(deadline, hintAt));
+  return earlier(earlier(compareAt, hintRoundAt), earlier(deadline, hintAt));
 }

@@ -11,6 +11,7 @@ import type { WriteRequest } from "../protocol/network/messages.ts";
 import { hasSlowSync } from "../replica/machineState.ts";
 import { localClock } from "../replica/state.ts";
 import { causalContextOf, mergeVersion } from "./conflictResolution.ts";
+import { expectReply } from "./forwarding.ts";
 import { nextOperationNumber, storeHints } from "./hintedHandoff.ts";
 import { countedAmong, hasReadQuorum, hasWriteQuorum, otherReplicas, readReplicas, writeReplicas } from "./quorums.ts";
 import type { LeaderlessState, OpenWrite, ReadBeforeWrite } from "./state.ts";
@@ -121,8 +122,11 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
   storeVersions(context, [stored], true);
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.
   const versions = refusesWrites ? [stored] : versionsIncluding(state, stored);
-  for (const other of otherReplicas(state))
-    if (!open.skipped?.includes(other)) send(context, other, { kind: "store", operation, reason: "write", versions });
+  for (const other of otherReplicas(state)) {
+    if (open.skipped?.includes(other)) continue;
+    send(context, other, { kind: "store", operation, reason: "write", versions });
+    expectReply(context, other);
+  }
   if (refusesWrites) return;
   // The coordinator counts itself once the write is on its disk.
   if (hasSlowSync(state)) state.written.push(operation);

@@ -44,6 +44,12 @@ export function isFailsafeRound({ config, answeredPingAt }: ControllerSession, r
   return failsafe === true && lease !== undefined && round > answeredPingAt + (pingInterval + lease) / 2;
 }
 
+/** With `rejoinTime`, a leader exchanges nothing with a follower that was declared down and removed from the in-sync set. */
+export function isShutOut(session: ControllerSession | undefined, id: ReplicaId): boolean {
+  if (session?.config.rejoinTime === undefined) return false;
+  return session.down.includes(id) && session.assignment?.inSync.includes(id) === false;
+}
+
 export function createControllerSession(config: ControllerConfig, { restoredAt }: Disk, at: Micros): ControllerSession {
   return {
     config,

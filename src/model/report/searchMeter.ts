@@ -91,6 +91,25 @@ function withOmissions(shards: ShardProbes, { sharded: { state } }: ShardedRun):
   });
 }
 
+/** Without partial answers, a side of a partition that lacks a shard answers no search, however stale its replicas are. */
+function withoutStrandedAnswers(shards: ShardProbes, { sharded: { state } }: ShardedRun): ShardProbes {
+  if (state.config.shards.partialAnswers || state.config.shards.nprobe !== undefined) return shards;
+  const omitting = listOmittingClients(state);
+  const served = clientIds(state.config.workload.clients).filter((client) =>
+    shards.every(
+      ({ replicas }, shard) =>
+        omitting[shard]?.includes(client) || replicas.some((one) => !one.cutOffFrom.includes(nameOf(client))),
+    ),
+  );
+  if (served.length === state.config.workload.clients) return shards;
+  const isStranded = (one: SimulatedProbe): boolean =>
+    one.state === "answered" && served.every((client) => one.cutOffFrom.includes(nameOf(client)));
+  return shards.map((probe) => ({
+    ...probe,
+    replicas: probe.replicas.map((one) => (isStranded(one) ? { ...one, state: "notAnswering", versions: [] } : one)),
+  }));
+}
+
 export class SearchMeter {
   readonly #run: Run;
   readonly #probers: readonly ShardProber[];
@@ -118,7 +137,10 @@ export class SearchMeter {
         ? machineName(present(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
         : nameOf(id);
     const shards = this.#probers.map((one, shard) => one.probe(run.at, (id) => nameMember(shard, id)));
-    return { at: run.at, shards: run instanceof ShardedRun ? withOmissions(shards, run) : shards };
+    return {
+      at: run.at,
+      shards: run instanceof ShardedRun ? withOmissions(withoutStrandedAnswers(shards, run), run) : shards,
+    };
   }
 
   probe(): void {

@@ -1,6 +1,6 @@
 // Gives a simulated trial the times that a real run had. A simulated server serves as soon as it is restarted, whereas
 // a real one is down until it has started.
-import { after, earlier, later, type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
+import { after, earlier, later, type Micros, millis, seconds, toSeconds, ZERO } from "../../../src/base/units.ts";
 import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
 import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
 import type { FailureTask } from "../../../src/data/drill/drillTypes.ts";
@@ -18,7 +18,19 @@ function findLongest({ restarts }: RunTimes, time: "downSeconds" | "startSeconds
   return restarts && millis(Math.round(1_000 * Math.max(...restarts.map((restart) => restart[time]))));
 }
 
-export function withRecordedTimes(task: FailureTask, run: RunTimes): FailureTask {
+/** A start that needs the metadata's leader includes the wait for an election, which the trial must find by itself. */
+function withoutElectionWaits({ setup }: FailureTask, run: RunTimes): RunTimes {
+  const usual = findAppliedPreset(setup)?.measuredRestartTime;
+  if (usual === undefined || !configOfSetup(setup).cluster.metadata?.neededToStart) return run;
+  const restarts = run.restarts?.map(({ host, downSeconds, startSeconds }) => {
+    const wait = Math.max(0, startSeconds - toSeconds(usual));
+    return { host, downSeconds: downSeconds - wait, startSeconds: startSeconds - wait };
+  });
+  return { ...run, restarts };
+}
+
+export function withRecordedTimes(task: FailureTask, recorded: RunTimes): FailureTask {
+  const run = withoutElectionWaits(task, recorded);
   const { setup, failure, downtime } = task;
   const { victim, ending } = FAILURES[failure];
   const start = findLongest(run, "startSeconds") ?? findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;

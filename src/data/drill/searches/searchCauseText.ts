@@ -20,6 +20,7 @@ export const OUTAGE_REMARKS: Readonly<Record<SearchOutageCause, string>> = {
   tooFewReplicas: "with too few replicas",
   noneInSync: "without a replica in sync",
   silentReplica: "while a client waits for a failed replica",
+  startingReplica: "while a replica waits for the metadata’s leader",
   stuckConnection: "while a client stays with the former leader",
   slowAnswers: "because answers come too late",
 };
@@ -39,6 +40,10 @@ const OUTAGE_REASONS: Readonly<Record<SearchOutageCause, (config: RunConfig) => 
   noneInSync: () => ({ clause: "the remaining replicas were not in sync, so they refused searches" }),
   silentReplica: () => ({
     clause: "a client’s searches waited for a failed replica, although another replica could have answered",
+  }),
+  startingReplica: () => ({
+    clause:
+      "a replica could not finish starting without the metadata’s leader, and failed the searches that reached it",
   }),
   stuckConnection: () => ({
     clause: "there was a working leader, but a client kept sending its searches to the former leader",
@@ -66,10 +71,14 @@ function describeRepairDelay(cluster: RunConfig["cluster"]): string {
 const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reason>> = {
   log: () => ({ clause: "the leader’s log then ended the difference" }),
   demotion: () => ({ clause: "the difference ended when the former leader stepped down" }),
-  hints: () => ({
-    clause: "other replicas then delivered the writes that they had kept as hints",
-    options: ["cluster.leaderless.hintedHandoff"],
-  }),
+  hints: ({ cluster }) => {
+    const { hintInterval } = leaderlessConfigOf(cluster);
+    const rounds = hintInterval ? `, which each sends only every ${toSeconds(hintInterval)} s` : "";
+    return {
+      clause: `other replicas then delivered the writes that they had kept as hints${rounds}`,
+      options: ["cluster.leaderless.hintedHandoff"],
+    };
+  },
   antiEntropy: ({ cluster }) => ({
     clause: `the difference lasted until a background repair, which each replica starts every ${toSeconds(leaderlessConfigOf(cluster).antiEntropyInterval)} s${describeRepairDelay(cluster)}`,
     options: ["cluster.leaderless.antiEntropy"],

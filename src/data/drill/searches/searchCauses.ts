@@ -3,8 +3,8 @@ import { groupBy } from "../../../base/groupBy.ts";
 import { seconds } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
-import { leaderlessConfigOf, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
-import type { SearchRecord } from "../../../model/protocol/search/searchRecords.ts";
+import { leaderlessConfigOf, metadataOf, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import type { ReplicaProbe, SearchRecord } from "../../../model/protocol/search/searchRecords.ts";
 import type { SimulatedRecords } from "../../../model/report/searchMeter.ts";
 import { servesOthers } from "./memberSpans.ts";
 import { explainGap, isReached } from "./searchGaps.ts";
@@ -37,6 +37,9 @@ function explainFailure(
   const shards = records.probes.find(({ at }) => at >= middle - records.probeInterval / 2)?.shards ?? [];
   const gap = explainGap(cluster, shards, client);
   if (gap !== undefined) return gap;
+  const isStarting = (one: ReplicaProbe): boolean => isReached(one, client) && one.state === "notAnswering";
+  if (metadataOf(cluster)?.neededToStart && shards.some(({ replicas }) => replicas.some(isStarting)))
+    return "startingReplica";
   if (shards.every(({ replicas }) => replicas.every((one) => isReached(one, client)))) return "slowAnswers";
   const isSticky = cluster.controller?.client === "sticky" && onlyLeaderAnswers(cluster.readPolicy);
   return isSticky ? "stuckConnection" : "silentReplica";

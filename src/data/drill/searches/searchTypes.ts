@@ -19,6 +19,7 @@ export type SearchOutageCause =
   | "tooFewReplicas"
   | "noneInSync"
   | "silentReplica"
+  | "startingReplica"
   | "stuckConnection"
   | "slowAnswers";
 export type WrongAnswerCause =

@@ -128,9 +128,24 @@ export const leaderlessShape = {
     neutral: "0s",
     about: "Anti-entropy skips items that were written more recently than this. Deletes are not delayed.",
   }),
+  hintInterval: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about:
+      "Each replica sends its hints in rounds that are this far apart, and a rolling restart does not wait for them. Zero means as soon as it hears from their replica.",
+  }),
+  forwardSearchesFor: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about:
+      "With R = 1, a coordinator passes each search to one random replica, which may be itself. It keeps choosing a silent replica for this long, unless a rolling restart stopped that replica. Zero means that it asks all replicas.",
+  }),
+  rotatingClients: option(flag, {
+    neutral: false,
+    about:
+      "A client sends its requests to each replica in turn, and skips only those that refuse connections. It has no effect with shards.",
+  }),
 } satisfies Record<keyof LeaderlessConfig, OptionField>;
 
-const NEUTRAL_LEADERLESS_OPTIONS = collectNeutralOptions(leaderlessShape, ["bootstrap", "repairDelay"]);
+export const NEUTRAL_LEADERLESS_OPTIONS = collectNeutralOptions(leaderlessShape, ["bootstrap", "repairDelay"]);
 
 export const leaderless = mapCodec(
   objectCodec(leaderlessShape),

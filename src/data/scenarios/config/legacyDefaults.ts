@@ -57,7 +57,7 @@ export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly H
 /** A link that a script has built may omit any option, and relies on the defaults of the model that it names. */
 export function eraOfModel(model: number): DefaultsEra {
   if (model === 7) return "model7";
-  // Models 8 to 10 have the same defaults.
+  // Models 8 to 11 have the same defaults.
   return model < 7 ? "before" : "now";
 }
 

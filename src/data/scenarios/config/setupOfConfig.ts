@@ -16,6 +16,7 @@ import { findAppliedPreset, NEUTRAL_WORKLOAD_OPTIONS } from "../databases/preset
 import { encodeRunConfig } from "../exportScenario.ts";
 import { NEUTRAL_METADATA_OPTIONS } from "../leaderless/metadataOptions.ts";
 import { NEUTRAL_SHARD_OPTIONS } from "../shards/shardsSchema.ts";
+import { NEUTRAL_LEADERLESS_OPTIONS } from "./clusterOptions.ts";
 import { clusterCodec } from "./clusterSchema.ts";
 import { withOption } from "./optionPaths.ts";
 
@@ -67,7 +68,7 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
   const waits = preset && { predecessorTimeout: "0s", fetchGrace: "0s" };
   const leaderless = preset &&
     !hasLeader(config.cluster) && {
-      leaderless: { repairDelay: "0s", ...copyPlain(all.leaderless ?? {}) },
+      leaderless: { ...NEUTRAL_LEADERLESS_OPTIONS.values, ...copyPlain(all.leaderless ?? {}) },
       metadata: all.metadata ? { ...NEUTRAL_METADATA_OPTIONS.values, ...copyPlain(all.metadata) } : { enabled: false },
     };
   return copyPlain({

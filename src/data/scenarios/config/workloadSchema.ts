@@ -140,7 +140,7 @@ export const workloadShape = {
   loadBalancing: option(loadBalancing, {
     default: "nearest",
     about:
-      "Which replica gets a read or search, unless the read policy needs the leader. Round robin skips replicas that refuse connections, but not slow replicas.",
+      "Which replica gets a read or search, unless the read policy needs the leader. `roundRobin` and `random` skip replicas that refuse connections, but not slow replicas.",
   }),
   ...aliasedField(
     "hedgeAfter",

@@ -208,6 +208,16 @@ export const controllerShape = {
     about:
       "Replies name the replicas that the controller has declared down. Clients then avoid those replicas, unless only the leader may answer or the others fail too. Presets and the drill turn it on.",
   }),
+  rejoinTime: durationOption(LIMITS.delay, {
+    neutral: "0s",
+    about:
+      "A replica that was declared down for its silence gets neither news nor entries until this long after its return, and answers from its old state. A restart of the replica or an election among the members skips this wait.",
+  }),
+  trustsOwnCopy: option(flag, {
+    neutral: false,
+    about:
+      "In synchronous mode, a replica that has restarted or been deposed serves reads until the controller tells it that it is out of sync.",
+  }),
 } satisfies OptionsFor<ControllerConfig>;
 
 export const NEUTRAL_CONTROLLER_OPTIONS = collectNeutralOptions(controllerShape, [

@@ -120,8 +120,19 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
 
 /** Runs of earlier releases lack these options, and are still based on their preset. */
 const NEWER_OPTIONS = [
-  ...["announcesDown", "dropFollowerAfter", "keepsTimers"].map((name) => `cluster.controller.${name}`),
-  ...["bootstrap", "drain", "hintWindow", "maxHints", "repairDelay"].map((name) => `cluster.leaderless.${name}`),
+  ...["announcesDown", "dropFollowerAfter", "keepsTimers", "rejoinTime", "trustsOwnCopy"].map(
+    (name) => `cluster.controller.${name}`,
+  ),
+  ...[
+    "bootstrap",
+    "drain",
+    "hintWindow",
+    "maxHints",
+    "repairDelay",
+    "hintInterval",
+    "forwardSearchesFor",
+    "rotatingClients",
+  ].map((name) => `cluster.leaderless.${name}`),
 ];
 
 /** A preset's values were fitted together with `keepsTimers`, so a run without that option has others. */

@@ -34,6 +34,10 @@ export const metadataShape = {
     about:
       "The most nodes that vote and can lead, counted from `firstMember`. If you remove a voter from the cluster, another node gets its vote.",
   }),
+  neededToStart: option(flag, {
+    neutral: false,
+    about: "A node that starts while it cannot reach the leader fails reads and searches until it can.",
+  }),
 } satisfies OptionsFor<MetadataConfig & { readonly enabled: boolean }>;
 
 export const NEUTRAL_METADATA_OPTIONS = collectNeutralOptions(metadataShape);

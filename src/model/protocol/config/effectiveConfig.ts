@@ -90,6 +90,11 @@ export function leaderlessConfigOf({ leaderless }: ClusterConfig): LeaderlessCon
   return leaderless ?? DEFAULT_LEADERLESS;
 }
 
+/** True if a leaderless coordinator passes each search to a single replica. */
+export function forwardsSearches(cluster: ClusterConfig): boolean {
+  return !hasLeader(cluster) && Boolean(cluster.leaderless?.forwardSearchesFor) && cluster.readQuorum === 1;
+}
+
 /** Undefined unless writes need the leader of the metadata. */
 export function metadataOf(cluster: ClusterConfig): MetadataConfig | undefined {
   return hasLeader(cluster) ? undefined : cluster.metadata;

@@ -62,6 +62,10 @@ export interface ControllerConfig {
   readonly client?: "sticky" | undefined;
   /** Replies name the replicas that the controller has declared down, and clients send their reads elsewhere. */
   readonly announcesDown?: boolean | undefined;
+  /** A silent replica that was declared down gets neither news nor entries until this long after its return. */
+  readonly rejoinTime?: Micros | undefined;
+  /** A replica that has restarted or been deposed serves reads until the controller tells it that it is out of sync. */
+  readonly trustsOwnCopy?: boolean | undefined;
 }
 
 export const DEFAULT_CONTROLLER: ControllerConfig = {

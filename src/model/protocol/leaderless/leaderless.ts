@@ -39,6 +39,12 @@ export interface LeaderlessConfig {
   readonly maxHints?: number;
   /** Anti-entropy skips items that were written more recently than this. It does not delay deletes. */
   readonly repairDelay?: Micros;
+  /** A coordinator sends its hints in rounds that are this far apart. Undefined: as soon as it hears from their replica. */
+  readonly hintInterval?: Micros;
+  /** With R = 1, one random replica answers each search, and a silent replica is chosen for this long. Undefined: all are asked. */
+  readonly forwardSearchesFor?: Micros;
+  /** True: without shards, a client sends its requests to each replica in turn, and does not avoid a silent one. */
+  readonly rotatingClients?: boolean;
 }
 
 export const DEFAULT_LEADERLESS: LeaderlessConfig = {

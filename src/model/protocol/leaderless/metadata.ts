@@ -14,6 +14,8 @@ export interface MetadataConfig {
   readonly excludeAfter?: Micros | undefined;
   /** Only this many machines vote and can lead, counted from `firstMember`. Undefined: all of them. */
   readonly voters?: number | undefined;
+  /** A machine that starts while it cannot reach the leader fails reads and searches until it can. */
+  readonly neededToStart?: boolean | undefined;
 }
 
 export const DEFAULT_METADATA: MetadataConfig = { leaderTimeout: millis(500), electionTime: millis(100) };

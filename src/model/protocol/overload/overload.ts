@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds } from "../../../base/units.ts";
 
-export const LOAD_BALANCING_POLICIES = ["nearest", "roundRobin"] as const;
+export const LOAD_BALANCING_POLICIES = ["nearest", "roundRobin", "random"] as const;
 export type LoadBalancing = (typeof LOAD_BALANCING_POLICIES)[number];
 
 export const QUEUE_ORDERS = ["fifo", "readsLast"] as const;
@@ -18,7 +18,7 @@ export interface RetryOptions {
 }
 
 export interface ClientLoadOptions extends RetryOptions {
-  /** Round robin skips replicas that refuse connections, but not slow replicas. Defaults to "nearest". */
+  /** Round robin and "random" skip replicas that refuse connections, but not slow replicas. Defaults to "nearest". */
   readonly loadBalancing?: LoadBalancing | undefined;
 }
 

@@ -34,6 +34,8 @@ export interface FaultConditions {
   readonly distance?: Micros;
   /** With `metadata`: set while the replica cannot reach its leader. */
   readonly lacksMetadata?: boolean;
+  /** With `neededToStart`: set while the replica has not reached that leader since its process began. */
+  readonly isStarting?: boolean;
   /** With `excludeAfter`: the peers that the replica leaves out of its quorums, if there are any. */
   readonly excluded?: readonly ReplicaId[];
 }
@@ -65,6 +67,7 @@ const CONDITION_TRAITS: Readonly<Record<keyof FaultConditions, ConditionTraits>>
   extraDiskSync: { impairs: false, staysWithReplica: false },
   distance: { impairs: true, staysWithReplica: false },
   lacksMetadata: { impairs: false, staysWithReplica: false },
+  isStarting: { impairs: false, staysWithReplica: false },
   excluded: { impairs: false, staysWithReplica: false },
 };
 

@@ -3,6 +3,7 @@ import { isClient } from "../../../base/ids.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ItemMessage, MessageRole, ReplicaStep } from "../../../model/protocol/following/followedItem.ts";
 import { shownName } from "../../names/shownNames.ts";
+import { describeHintRounds } from "../leaderless/leaderlessSettingsText.ts";
 import type { Story } from "../storyTypes.ts";
 import {
   type CaptionContext,
@@ -34,7 +35,7 @@ type Narrator = (scene: Scene) => Story | undefined;
 
 const REPAIRS: Partial<Record<MessageRole, { readonly name: string; readonly reason: string }>> = {
   repair: { name: "Read repair", reason: "A read found replicas with different versions." },
-  hint: { name: "A hint", reason: "The coordinator kept this write until the replica answered again." },
+  hint: { name: "A hint", reason: "The coordinator kept this write because the replica had not confirmed it." },
   antiEntropy: { name: "Anti-entropy", reason: "Two replicas compared their data, and found a difference." },
   snapshot: { name: "A snapshot", reason: "The leader could not continue that replica's log." },
 };
@@ -150,12 +151,13 @@ const narrateLogChange: Narrator = (scene) => {
   );
 };
 
-const narrateHints: Narrator = ({ name, before, after, received }) => {
+const narrateHints: Narrator = ({ context, name, before, after, received }) => {
+  const rounds = describeHintRounds(context.health.config);
   const added = after.hints.slice(before.hints.length);
   if (added.length > 0)
     return createCaption(
       `${name} keeps ${nameNewest(added.map(({ version }) => version))} as a hint for ${nameReplicas(added.map(({ to }) => to))}.`,
-      "No confirmation came in time. A hint is delivered once its replica answers again.",
+      `No confirmation came in time. ${rounds ?? "A hint is delivered once its replica answers again."}`,
     );
   if (after.hints.length === before.hints.length) return undefined;
   return createCaption(

@@ -1,6 +1,7 @@
 /** The messages of clients, and those with which replicas coordinate a client's quorum read. */
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config/config.ts";
+import { forwardsSearches, metadataOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { partsOfRequest } from "../../../model/protocol/replication/log.ts";
 import { describeDuration } from "../../store/format.ts";
@@ -82,10 +83,14 @@ export const CLIENT_MESSAGES: MessageKinds<
         ? [compareApplied(context)]
         : showLeader(context)),
     ],
-    rule: ({ policy }, { cluster }) => [
+    rule: ({ policy, question }, { cluster }) => [
       hasLeader(cluster)
         ? READ_RULES[policy](cluster)
-        : "Any replica can coordinate a read. It answers with the newest versions that a read quorum (R) has.",
+        : question !== "get" && forwardsSearches(cluster)
+          ? "The coordinator passes a search to one random replica that it believes alive, which may be itself."
+          : "Any replica can coordinate a read. It answers with the newest versions that a read quorum (R) has.",
+      metadataOf(cluster)?.neededToStart &&
+        "A replica that has not reached the leader of the metadata since its start fails the request.",
     ],
   },
   clientReply: {

@@ -1,4 +1,5 @@
 /** The messages between the replicas and the controller. */
+import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { AssignmentRequest, ControllerMessage } from "../../../model/protocol/controller/controller.ts";
 import { describeDuration } from "../../store/format.ts";
 import type { MessageKinds } from "./messageKind.ts";
@@ -60,9 +61,11 @@ export const CONTROLLER_MESSAGES: MessageKinds<ControllerMessage["kind"]> = {
       ["closed at", formatInstant(closedAt)],
       ["leader", undefined, formatMembers(assignment?.leader)],
     ],
-    rule: (_, { cluster: { controller } }) => [
-      "The controller declares a replica down as soon as its connection closes, unless it has heard of a restart.",
-      controller?.lease !== undefined && "For a leader, it waits out the lease instead.",
+    rule: (_, { cluster }) => [
+      hasLeader(cluster)
+        ? "The controller declares a replica down as soon as its connection closes, unless it has heard of a restart."
+        : "A replica forwards no more searches to a peer that has announced its shutdown, until it hears from that peer again.",
+      cluster.controller?.lease !== undefined && "For a leader, it waits out the lease instead.",
     ],
   },
 };

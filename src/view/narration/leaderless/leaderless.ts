@@ -58,7 +58,7 @@ import {
 } from "./conflictDemoStories.ts";
 import { explainConflict, findRecentConflict, formatConflictHeadline, isConflictRuleChosen } from "./conflictText.ts";
 import { assessClientAvailability, type ClientAvailability, findShrunkenQuorum } from "./leaderlessAvailability.ts";
-import { describeDelayedRepair } from "./leaderlessSettingsText.ts";
+import { describeDelayedRepair, describeHintRounds } from "./leaderlessSettingsText.ts";
 import {
   describeExclusion,
   explainAwaitedExclusion,
@@ -194,7 +194,9 @@ function narrateDivergence(context: StoryContext): Story | undefined {
   const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
   const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
-  if (lacking.length === 0 || (antiEntropy && repairDelay === 0) || isKept) return undefined;
+  const rounds = isKept ? describeHintRounds(config) : undefined;
+  if (lacking.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
+    return undefined;
   const lack = lacking.length === 1 ? "is missing" : "are missing";
   const story = {
     sentence: pickFittingHeadline(
@@ -205,6 +207,12 @@ function narrateDivergence(context: StoryContext): Story | undefined {
     question: "What if the replicas compared their data?",
     step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
   };
+  if (rounds !== undefined)
+    return {
+      sentence: story.sentence,
+      reason: `${rounds} A replica answers searches before its hints arrive.`,
+      ...suggestWaiting(context, "When do the replicas agree again?", "Wait for the next round of hints."),
+    };
   const reason = describeDelayedRepair(config);
   if (reason === undefined) return story;
   const [question, step] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];

@@ -118,7 +118,7 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "lacked":
       return `${shownName(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
     case "keptFor":
-      return `${shownName(claim.who)} holds it as a hint until ${shownName(claim.to)} is reachable again`;
+      return `${shownName(claim.who)} holds it as a hint until it is delivered to ${shownName(claim.to)}`;
     case "cameBack":
       return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${describeDuration(claim.remembered)}`;
     case "remedies":

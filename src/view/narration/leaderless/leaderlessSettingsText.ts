@@ -26,6 +26,9 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     READ_REPAIR_TEXT[readRepair],
     settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
     hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
+    ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${describeDuration(settings.hintInterval)}`] : []),
+    ...(settings.forwardSearchesFor ? ["a search that needs one replica is forwarded to a random one"] : []),
+    ...(settings.rotatingClients ? ["clients rotate over the replicas"] : []),
     antiEntropy ? `anti-entropy runs every ${describeDuration(antiEntropyInterval)}` : "anti-entropy is off",
     ...(antiEntropy && settings.repairDelay
       ? [`it skips writes from the last ${describeDuration(settings.repairDelay)}`]
@@ -34,6 +37,12 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     `tombstones are kept for ${describeDuration(settings.tombstoneGrace)}`,
     settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
   ]);
+}
+
+/** Undefined if hints leave as soon as their replica is heard from. */
+export function describeHintRounds(config: ClusterConfig): string | undefined {
+  const { hintInterval } = leaderlessConfigOf(config);
+  return hintInterval ? `Each replica sends its hints only every ${formatShortDuration(hintInterval)}.` : undefined;
 }
 
 export function describeDelayedRepair(config: ClusterConfig): string | undefined {

@@ -24,7 +24,9 @@ export function describeOverloadSetting(command: OverloadCommand): { readonly th
     case "setLoadBalancing":
       return {
         thing: "load balancing",
-        value: command.loadBalancing === "nearest" ? "nearest replica" : "round robin",
+        value: { nearest: "nearest replica", roundRobin: "round robin", random: "random replica" }[
+          command.loadBalancing
+        ],
       };
     case "setQueueTimeout":
       return {

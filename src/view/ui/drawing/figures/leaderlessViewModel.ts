@@ -120,6 +120,12 @@ function describeMetadataRole(
   frame: Frame,
 ): MetadataRole | undefined {
   if (frame.metadata === undefined) return undefined;
+  if (alive && !conditions.paused && conditions.isStarting)
+    return {
+      words: "still starting",
+      terse: "starting",
+      spoken: "cannot finish starting without the metadata's leader",
+    };
   if (alive && !conditions.paused && conditions.lacksMetadata)
     return { words: "refuses writes", terse: "no writes", spoken: "refuses writes without the metadata's leader" };
   if (frame.metadata.excluded.includes(replicaId))

@@ -16,7 +16,7 @@ function fault(isThere: boolean, kind: MachineFault["kind"], words: string, spok
   return isThere ? [{ kind, words, spoken }] : [];
 }
 
-type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "excluded";
+type WithoutBadge = "clockDrift" | "clockSince" | "distance" | "lacksMetadata" | "isStarting" | "excluded";
 type DiskBadge = "quarantined" | "lies" | "damaged";
 
 /** All faults of a replica, the most important first. */

@@ -73,7 +73,7 @@ const SWITCHES: readonly LeaderlessSwitch[] = [
   {
     name: "hintedHandoff",
     label: "Hinted handoff",
-    note: "Other replicas keep the writes that an unreachable replica misses, and deliver them when it returns. Hints use disk space and do not count towards W.",
+    note: "Other replicas keep the writes that an unreachable replica misses, and deliver them after it returns. Hints use disk space and do not count towards W.",
   },
   {
     name: "antiEntropy",

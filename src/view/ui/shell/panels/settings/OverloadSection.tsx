@@ -48,6 +48,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
         choices={[
           { value: "nearest", label: "Nearest replica" },
           { value: "roundRobin", label: "Round robin" },
+          { value: "random", label: "Random replica" },
         ]}
         onChoose={(chosen) => void dispatchCommand(services, { kind: "setLoadBalancing", loadBalancing: chosen })}
       />

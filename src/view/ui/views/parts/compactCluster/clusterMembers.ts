@@ -100,7 +100,9 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     faults: alive
       ? [
           ...faults,
-          ...(status.conditions.lacksMetadata ? [{ words: "no writes" }] : []),
+          ...(status.conditions.lacksMetadata
+            ? [{ words: status.conditions.isStarting ? "starting" : "no writes" }]
+            : []),
           ...(status.takeover ? [{ words: "taking over" }] : []),
           ...(status.indexRebuild ? [{ words: REBUILDING_LABEL }] : []),
           ...(inSync === "not in sync" ? [{ words: inSync }] : []),

@@ -1,0 +1,41 @@
+/**
+ * With `forwardSearchesFor`, a coordinator passes each search to one replica that it believes alive. It learns of a
+ * failure only from silence, so it can choose a dead replica, and it cannot tell a stale replica from a current one.
+ */
+import type { ReplicaId } from "../../base/ids.ts";
+import { nextBelow } from "../../base/rng.ts";
+import { after, type Micros, millis, NEVER } from "../../base/units.ts";
+import { forwardsSearches } from "../protocol/config/effectiveConfig.ts";
+import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quorums.ts";
+import type { LeaderlessState } from "./state.ts";
+import type { StepContext } from "./stepContext.ts";
+
+/** A peer's last replies can arrive after its shutdown notice, and must not bring it back. */
+const MIN_CONVICTION = millis(500);
+
+/** Call this with each request to `peer`. */
+export function expectReply({ state, at }: StepContext, peer: ReplicaId): void {
+  const patience = state.config.leaderless?.forwardSearchesFor;
+  if (patience && !state.convictAt.has(peer)) state.convictAt.set(peer, after(at, patience));
+}
+
+/** Call this with each message from `peer`. */
+export function hearPeer({ state, at }: StepContext, peer: ReplicaId): void {
+  const convictAt = state.convictAt.get(peer);
+  if (convictAt !== undefined && (at < convictAt || at >= convictAt + MIN_CONVICTION)) state.convictAt.delete(peer);
+}
+
+/** A restarted replica believes a peer alive only once it has heard from that peer. */
+export function convictAllPeers(state: LeaderlessState, at: Micros): void {
+  for (const peer of otherReplicas(state)) state.convictAt.set(peer, at);
+}
+
+/** The one replica that is to answer a search. Undefined if the coordinator asks all of them. */
+export function chooseForwardTarget({ state, at }: StepContext): ReplicaId | undefined {
+  if (!forwardsSearches(state.config)) return undefined;
+  const replicas = readReplicas(state.config);
+  const alive = countedAmong(state, replicas, replicas).filter(
+    (id) => at < (state.convictAt.get(id) ?? NEVER) && hasReadQuorum(state, replicas, [id]),
+  );
+  return alive.length === 0 ? undefined : alive[nextBelow(state.rng, alive.length)];
+}
