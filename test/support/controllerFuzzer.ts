@@ -128,6 +128,8 @@ function withMembers(seed: number) {
     client: pick("following", "following", "sticky"),
     announcesDown: seed % 2 === 0,
     keepsTimers: seed % 5 < 2,
+    rejoinTime: seed % 3 === 0 ? "700ms" : "0s",
+    trustsOwnCopy: seed % 7 < 3,
   };
   const regions = zones.map(({ name, machines }) => ({ name, replicas: machines }));
   const placed = isSharded

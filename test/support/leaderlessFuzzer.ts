@@ -100,6 +100,22 @@ export function randomMetadataConfig(seed: number): RunConfig {
   return { ...config, cluster: { ...config.cluster, metadata: { ...metadata, ...voters }, leaderless } };
 }
 
+/** A cluster with metadata, and with most of the options that keep a returning replica stale. */
+export function randomReturningConfig(seed: number): RunConfig {
+  const rng = rngStream(seed, Stream.faults, 5);
+  const often = (): boolean => nextChance(rng, 0.7);
+  const { cluster, ...config } = randomMetadataConfig(seed);
+  const leaderless = {
+    ...leaderlessConfigOf(cluster),
+    ...(often() && { hintInterval: millis(nextBetween(rng, 100, 3_000)) }),
+    ...(often() && { forwardSearchesFor: millis(nextBetween(rng, 100, 3_000)) }),
+    dropsLateWrites: often(),
+    rotatingClients: often(),
+  };
+  const metadata = often() ? cluster.metadata && { ...cluster.metadata, neededToStart: true } : undefined;
+  return { ...config, cluster: { ...cluster, leaderless, metadata } };
+}
+
 /** Faults that each guarantee must either tolerate or list as an exception. */
 export const LEADERLESS_FAULTS = [
   ...(["crash", "restart", "restart", "isolate", "partition", "pause", "slow", "heal", "cut"] as const),

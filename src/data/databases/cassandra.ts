@@ -73,6 +73,7 @@ export const CASSANDRA: Database = {
           drain: true,
           bootstrap: true,
           hintInterval: "10s",
+          dropsLateWrites: true,
           forwardSearchesFor: "18s",
           rotatingClients: true,
         },

@@ -3,7 +3,7 @@
  * Hints do not count towards W.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, micros, NEVER } from "../../base/units.ts";
+import { after, earlier, later, micros, NEVER, ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import {
   COORDINATION_TIMEOUT,
@@ -39,25 +39,33 @@ export function storeHints(context: StepContext, absent: readonly ReplicaId[], s
   changeHints(context, fresh, state.hints.slice(0, tooMany));
 }
 
-/** Sends the hints for a replica, unless they are already in flight. */
-export function replayHints(context: StepContext, from: ReplicaId): void {
+/** Sends the hints that were stored for a replica by `keptBy`, unless they are already in flight. */
+export function replayHints(context: StepContext, from: ReplicaId, keptBy = NEVER): void {
   const { state, at } = context;
   if (state.hints.length === 0) return;
   const under = state.handing.get(from);
   if (under !== undefined && under.until > at) return;
-  const hints = state.hints.filter(({ to }) => to === from);
-  if (hints.length === 0) return;
-  const operation = nextOperationNumber(state);
+  const hints = state.hints.filter(({ to, keptAt }) => to === from && keptAt <= keptBy);
+  const newest = hints.at(-1);
+  if (newest === undefined) return;
+  // A confirmation covers the hints up to its id, so the id must be below the hints that stay.
+  const operation = keptBy === NEVER ? nextOperationNumber(state) : newest.number;
   state.handing.set(from, { operation, until: after(at, COORDINATION_TIMEOUT) });
   send(context, from, { kind: "store", operation, reason: "letter", versions: hints.map(({ stored }) => stored) });
 }
 
-/** With `hintInterval`, hints leave only in these rounds, however early their replica is back. */
+/**
+ * With `hintInterval`, hints leave only in rounds. As in Cassandra, one round closes their file and the next sends it.
+ * Peers see a real node for about one round before it serves, so the hints from before a restart count as closed.
+ */
 export function runHintRound(context: StepContext): void {
   const { state, at } = context;
-  const { hintInterval } = leaderlessConfigOf(state.config);
-  state.hintRoundAt = hintInterval ? after(at, ownDuration(state, hintInterval)) : NEVER;
-  for (const to of new Set(state.hints.map((hint) => hint.to))) replayHints(context, to);
+  const interval = ownDuration(state, leaderlessConfigOf(state.config).hintInterval ?? ZERO);
+  state.hintRoundAt = after(at, interval);
+  for (const to of new Set(state.hints.map((hint) => hint.to))) {
+    const life = state.peerLives.get(to) ?? ZERO;
+    replayHints(context, to, later(micros(at - interval), life === ZERO ? ZERO : after(life, COORDINATION_TIMEOUT)));
+  }
 }
 
 /** Deletes the hints that the replica `from` has confirmed. */

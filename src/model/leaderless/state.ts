@@ -107,6 +107,8 @@ export interface LeaderlessState extends MachineState, VersionStore {
   readonly handing: Map<ReplicaId, { readonly operation: number; readonly until: Micros }>;
   /** With `hintInterval`: when the replica next sends its hints. Otherwise `NEVER`. */
   hintRoundAt: Micros;
+  /** With `hintInterval`: when each peer's process began, as far as this replica has heard. */
+  readonly peerLives: Map<ReplicaId, Micros>;
   /** With `forwardSearchesFor`: the peers that owe a reply, and the time from which each counts as down. */
   readonly convictAt: Map<ReplicaId, Micros>;
   /** Deduplicates writes: the request ids seen since the last start, with their clients' deadlines, oldest first. */
@@ -171,6 +173,7 @@ export function createLeaderlessReplica(
     hints: peerDisk?.hints ?? [],
     handing: new Map(),
     hintRoundAt: firstHintRoundAt({ rng }, config, at),
+    peerLives: new Map(),
     convictAt: new Map(),
     heard: new Map(),
     writes: 0,

@@ -96,6 +96,7 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
       handleStoreVersions(context, from, message);
       break;
     case "stored":
+      if (message.life !== undefined) context.state.peerLives.set(from, message.life);
       if (message.reason === "letter") handleHintsAcknowledged(context, from, message.operation);
       else handleStored(context, from, message.operation);
       break;

@@ -1,5 +1,6 @@
 /** The queue of inputs that wait for a busy replica, with its priorities and its timeout. */
 import { type Micros, ZERO } from "../../base/units.ts";
+import { COORDINATION_TIMEOUT } from "../protocol/leaderless/leaderless.ts";
 import type { Effect, ReplicaInput } from "../protocol/replication/step.ts";
 import type { MachineState } from "./machineState.ts";
 
@@ -25,6 +26,13 @@ export function enqueueInput({ inbox, config }: MachineState, input: ReplicaInpu
   if (inbox.length <= INBOX_LIMIT) return [];
   inbox.splice(hasPriorities ? Math.max(0, inbox.findIndex(isClientRead)) : 0, 1);
   return [{ kind: "report", event: { kind: "inboxFull" } }];
+}
+
+/** With `dropsLateWrites`: true for a coordinator's write that has waited for longer than the coordinator does. */
+export function isLateWrite({ config }: MachineState, waiting: MachineState["inbox"][number], at: Micros): boolean {
+  const { input } = waiting;
+  if (config.leaderless?.dropsLateWrites !== true || input.kind !== "message") return false;
+  return input.message.kind === "store" && input.message.reason === "write" && at - waiting.at >= COORDINATION_TIMEOUT;
 }
 
 /** Drops the reads at the head of the queue that have reached the queue timeout, and returns their number. */

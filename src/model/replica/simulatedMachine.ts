@@ -10,7 +10,7 @@ import { SLOW_COST } from "../protocol/faults/slowdown.ts";
 import { entryCountOf, type Message } from "../protocol/network/messages.ts";
 import type { Effect, FaultConditions, ReplicaInput } from "../protocol/replication/step.ts";
 import { type SearchCosts, searchesTakeTime, searchTime } from "../protocol/search/searchTime.ts";
-import { dropExpiredReads, enqueueInput } from "./inbox.ts";
+import { dropExpiredReads, enqueueInput, isLateWrite } from "./inbox.ts";
 import { applyPause, handleIndexTimer } from "./indexRebuild.ts";
 import { type DeferredEffects, hasSlowSync, type MachineState, type ReplicaProgram } from "./machineState.ts";
 import { releaseAt } from "./timerScheduling.ts";
@@ -80,7 +80,7 @@ function timer<State extends MachineState>(
   if (input.timer !== "work") return work(program, state, input, at);
   const count = dropExpiredReads(state, at);
   const next = state.inbox.shift();
-  const effects = next === undefined ? [] : work(program, state, next.input, at);
+  const effects = next === undefined || isLateWrite(state, next, at) ? [] : work(program, state, next.input, at);
   return count === 0 ? effects : [{ kind: "report", event: { kind: "readsExpired", count } }, ...effects];
 }
 

@@ -2,7 +2,7 @@
 // regression cases.
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
-import { randomMetadataConfig, runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
+import { randomMetadataConfig, randomReturningConfig, runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
 import { areReplicasEqual, listViolatedGuarantees } from "../../support/leaderlessRuns.ts";
 
 const SEEDS = Array.from({ length: caseCount(1_500, 2) }, (_, at) => 5_000 + at);
@@ -22,6 +22,13 @@ describe("a leaderless cluster in random settings", () => {
     const seeds = Array.from({ length: caseCount(1_000, 12) }, (_, at) => at + 1);
     expect(
       seeds.flatMap((seed) => findProblems(seed, randomMetadataConfig).map((what) => `seed ${seed}: ${what}`)),
+    ).toEqual([]);
+  });
+
+  it("does so if returning replicas stay stale, and clients rotate", () => {
+    const seeds = Array.from({ length: caseCount(1_000, 6) }, (_, at) => at + 1);
+    expect(
+      seeds.flatMap((seed) => findProblems(seed, randomReturningConfig).map((what) => `seed ${seed}: ${what}`)),
     ).toEqual([]);
   });
 

@@ -131,7 +131,12 @@ export const leaderlessShape = {
   hintInterval: durationOption(LIMITS.delay, {
     neutral: "0s",
     about:
-      "Each replica sends its hints in rounds that are this far apart, and a rolling restart does not wait for them. Zero means as soon as it hears from their replica.",
+      "Each replica sends its hints in rounds that are this far apart. A hint leaves in its second round, or in its first if its replica has restarted, and a rolling restart does not wait for it. Zero means as soon as it hears from their replica.",
+  }),
+  dropsLateWrites: option(flag, {
+    neutral: false,
+    about:
+      "A replica discards a coordinator's write that has waited in its queue for 1.5 s, so it is stale after a pause until it is repaired.",
   }),
   forwardSearchesFor: durationOption(LIMITS.delay, {
     neutral: "0s",

@@ -130,6 +130,7 @@ const NEWER_OPTIONS = [
     "maxHints",
     "repairDelay",
     "hintInterval",
+    "dropsLateWrites",
     "forwardSearchesFor",
     "rotatingClients",
   ].map((name) => `cluster.leaderless.${name}`),

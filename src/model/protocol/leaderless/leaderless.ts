@@ -39,8 +39,10 @@ export interface LeaderlessConfig {
   readonly maxHints?: number;
   /** Anti-entropy skips items that were written more recently than this. It does not delay deletes. */
   readonly repairDelay?: Micros;
-  /** A coordinator sends its hints in rounds that are this far apart. Undefined: as soon as it hears from their replica. */
+  /** Hints leave in rounds that are this far apart, usually in their second. Undefined: as soon as it hears from their replica. */
   readonly hintInterval?: Micros;
+  /** True: a replica discards a coordinator's write that has waited in its queue for the coordination timeout. */
+  readonly dropsLateWrites?: boolean;
   /** With R = 1, one random replica answers each search, and a silent replica is chosen for this long. Undefined: all are asked. */
   readonly forwardSearchesFor?: Micros;
   /** True: without shards, a client sends its requests to each replica in turn, and does not avoid a silent one. */
@@ -106,6 +108,8 @@ interface VersionsStored {
   readonly kind: "stored";
   readonly operation: number;
   readonly reason: SendReason;
+  /** With `hintInterval`: when the sender's process began. */
+  readonly life?: Micros;
 }
 
 /** Asks a replica for its versions of some items, with their contents if newer than the versions in `known`. */

@@ -33,11 +33,14 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
     name: () => "Store",
     label: ({ reason = "write" }) => (reason === "write" ? "store this" : REASONS[reason][0]),
     fields: ({ reason = "write" }, context) => [["reason", REASONS[reason][0]], ...compareFirstItem(context)],
-    rule: (_, { cluster, replica }) => [
+    rule: ({ reason = "write" }, { cluster, replica }) => [
       leaderlessConfigOf(cluster).conflictRule === "lastWrite"
         ? "A replica keeps the version with the later timestamp, and confirms either way."
         : "A version replaces those that its writer had seen. A replica keeps concurrent versions side by side.",
       replica?.status?.conditions.refusesWrites && "A replica that rejects writes ignores the message.",
+      reason === "write" &&
+        leaderlessConfigOf(cluster).dropsLateWrites &&
+        "It discards a write that has waited in its queue for longer than the coordinator waits.",
     ],
     carries: ["Versions", VERSION_COLUMNS],
   },

@@ -62,6 +62,7 @@ it.each([
   [{ preset: "mongodb" }, "leader-crash", { outage: "noLeader" }],
   [{ preset: "qdrant" }, "follower-then-leader", { outage: "noneInSync" }],
   [{ preset: "weaviate" }, "leader-pause", { outage: "silentReplica" }],
+  [{ preset: "weaviate", metadata: { electionTime: "9s" } }, "leader-restart", { outage: "startingReplica" }],
   [{ preset: "redis-sentinel" }, "leader-pause", { outage: "stuckConnection", ending: "demotion" }],
   [{ scanTime: "3s" }, "none", { outage: "slowAnswers" }],
   [{ replicas: 1 }, "disk-loss", { outage: "tooFewReplicas", wrong: "emptyDisk", ending: "allCopiesGone" }],
