@@ -101,6 +101,7 @@ export const OPENSEARCH: Database = {
           oddMembers: true,
           leaderTimeout: "33s",
           electionTime: "200ms",
+          electsOnStart: true,
           promotionTime: "100ms",
           announcesDown: true,
           rejoinTime: "1500ms",
@@ -113,6 +114,7 @@ export const OPENSEARCH: Database = {
       derivation: [
         "The timings are the defaults of follower_check: three checks of 10 s each, 1 s apart. A closed connection bypasses them.",
         "leaderTimeout is the default of leader_check, and electionTime and promotionTime are fitted to measurements on an idle machine. Of an even number of eligible nodes, one does not vote.",
+        "Nodes that restart do not wait for leader_check (electsOnStart). In two unrecorded runs of version 3.5.0 on a busy machine, three nodes lost power for 5 s, and elected a cluster manager about 2 s after the second one had opened its transport port.",
         "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
         "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
         "rejoinTime is fitted to one run, in which a frozen replica answered from its old state for 2 s after it woke.",

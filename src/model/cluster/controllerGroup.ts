@@ -34,6 +34,8 @@ interface Vacancy {
   canResume: boolean;
   /** `NEVER` while no member reaches a majority. */
   endsAt: Micros;
+  /** With `electsOnStart`: the members that have been down during the vacancy, and so follow no leader. */
+  stopped?: readonly Address[];
 }
 
 export interface ControllerGroup {
@@ -228,6 +230,21 @@ function readmitWiped(group: ControllerGroup, machines: Machines): void {
   group.wiped = group.wiped.filter((address) => !isBack(address));
 }
 
+/** A majority of members that have restarted needs no vote from one that still waits for the old leader. */
+function noticeRestarts(group: ControllerGroup, machines: Machines, candidates: readonly Address[]): void {
+  const vacancy = openVacancy(group, machines.now);
+  const stopped = group.members
+    .map(({ address }) => address)
+    .filter((one) => vacancy.stopped?.includes(one) || readStatus(group, machines, one) === "down");
+  vacancy.stopped = stopped;
+  const resumes = vacancy.canResume && candidates.includes(group.leader);
+  const restarted = candidates.filter((one) => stopped.includes(one));
+  if (resumes || vacancy.noticedAt <= machines.now || restarted.length < countVotesToElect(group.members.length))
+    return;
+  vacancy.noticedAt = machines.now;
+  vacancy.endsAt = NEVER;
+}
+
 function advanceVacancy(group: ControllerGroup, now: Micros, candidates: readonly Address[]): GroupEvent | undefined {
   const vacancy = openVacancy(group, now);
   const [successor] = candidates;
@@ -278,6 +295,7 @@ export function reviewGroup(
   followMachines(group, machines, before);
   const candidates = listCandidates(group, machines);
   const works = group.vacancy === undefined && candidates.includes(group.leader);
+  if (!works && group.config.electsOnStart) noticeRestarts(group, machines, candidates);
   const resumed = works ? undefined : advanceVacancy(group, machines.now, candidates);
   if (group.vacancy === undefined) readmitWiped(group, machines);
   const { vacancy, leader, members } = group;

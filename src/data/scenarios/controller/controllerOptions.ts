@@ -218,6 +218,10 @@ export const controllerShape = {
     about:
       "In synchronous mode, a replica that has restarted or been deposed serves reads until the controller tells it that it is out of sync.",
   }),
+  electsOnStart: option(flag, {
+    neutral: false,
+    about: "If a majority of the members has restarted, they elect without waiting for `leaderTimeout`.",
+  }),
 } satisfies OptionsFor<ControllerConfig>;
 
 export const NEUTRAL_CONTROLLER_OPTIONS = collectNeutralOptions(controllerShape, [

@@ -18,6 +18,7 @@ import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../../mod
 import { PRESETS, type Preset, selectVariant } from "../../databases/presets.ts";
 import { listMappedOptions, readSettings } from "../../databases/settings/settingTable.ts";
 import { buildRunConfig } from "../config/buildConfig.ts";
+import { NEUTRAL_LEADERLESS_OPTIONS } from "../config/clusterOptions.ts";
 import { clusterCodec } from "../config/clusterSchema.ts";
 import { withoutOptions } from "../config/optionPaths.ts";
 import { parseDuration } from "../parsing/duration.ts";
@@ -120,20 +121,9 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
 
 /** Runs of earlier releases lack these options, and are still based on their preset. */
 const NEWER_OPTIONS = [
-  ...["announcesDown", "dropFollowerAfter", "keepsTimers", "rejoinTime", "trustsOwnCopy"].map(
-    (name) => `cluster.controller.${name}`,
-  ),
-  ...[
-    "bootstrap",
-    "drain",
-    "hintWindow",
-    "maxHints",
-    "repairDelay",
-    "hintInterval",
-    "dropsLateWrites",
-    "forwardSearchesFor",
-    "rotatingClients",
-  ].map((name) => `cluster.leaderless.${name}`),
+  ...["announcesDown", "dropFollowerAfter", "keepsTimers"].map((name) => `cluster.controller.${name}`),
+  ...["rejoinTime", "trustsOwnCopy", "electsOnStart"].map((name) => `cluster.controller.${name}`),
+  ...Object.keys(NEUTRAL_LEADERLESS_OPTIONS.values).map((name) => `cluster.leaderless.${name}`),
 ];
 
 /** A preset's values were fitted together with `keepsTimers`, so a run without that option has others. */

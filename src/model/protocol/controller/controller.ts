@@ -42,6 +42,8 @@ export interface ControllerConfig {
   readonly leaderTimeout?: Micros | undefined;
   /** The time from then until another member leads. Undefined: `pingInterval`. */
   readonly electionTime?: Micros | undefined;
+  /** A majority of members that have restarted elects without waiting for `leaderTimeout`. */
+  readonly electsOnStart?: boolean | undefined;
   /** A newly elected member counts a replica's silence from its last ping, instead of from the election. */
   readonly keepsTimers?: boolean | undefined;
   /** The time for which an appointed leader refuses writes. */

@@ -28,7 +28,7 @@ type Layout = Pick<RunConfig, "cluster" | "shards">;
 
 /** The options of a group whose members elect a leader. */
 export type GroupConfig = MetadataConfig &
-  Partial<Pick<ControllerConfig, "members" | "oddMembers" | "minMembers" | "detectsDisconnect">> & {
+  Partial<Pick<ControllerConfig, "members" | "oddMembers" | "minMembers" | "detectsDisconnect" | "electsOnStart">> & {
     readonly runs: "controller" | "metadata";
   };
 
