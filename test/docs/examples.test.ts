@@ -42,7 +42,7 @@ describe("command lines", () => {
     ["sim two-am --sead 1", "--sead"],
     ["sim three-am", "three-am"],
     ["drill --preset opensearch --set cluster.replicas=99", "replicas"],
-    ["drill:real --preset cassandra", "no real server"],
+    ["drill:real --set cluster.replicas=3", "no real server"],
     ["experiment compare two-am --set cluster.mood=sync", "mood"],
     ["experiment election-downtime --replicas 99", "--replicas"],
     ["check history.jsonl --seconds 0", "--seconds"],

@@ -1,7 +1,11 @@
 // The databases that the rig can run, and what the command must know about them before it starts a run.
 import type { PresetName } from "../../../src/data/databases/presets.ts";
+import type { FailureId } from "../../../src/data/drill/failures.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import type { DatabaseId, Layout } from "../rig/layout.ts";
 import type { Adapter } from "./adapter.ts";
+import { readCassandraVersions } from "./cassandraInstallation.ts";
+import { explainUnsupportedRing } from "./cassandraRing.ts";
 import { readQdrantVersion } from "./qdrantServer.ts";
 import { readOpenSearchVersion, readPgvectorVersion, readProgramVersion } from "./serverVersions.ts";
 import { readWeaviateVersion } from "./weaviateServer.ts";
@@ -21,6 +25,12 @@ export interface RealDatabase {
   readonly isControllerBuiltIn?: true;
   readonly canSearch?: true;
   readonly canShard?: true;
+  /** Why the rig cannot build this cluster, and what to change. Undefined if it can. */
+  readonly explainUnsupported?: (config: RunConfig) => string | undefined;
+  /** The settings for which the simulation assumes one value, whereas the real servers keep another as their default. */
+  readonly keptDefaults?: Readonly<Record<string, string>>;
+  /** The failures that the rig cannot run on this database, each with the reason. */
+  readonly impossibleFailures?: Readonly<Partial<Record<FailureId, string>>>;
   /** The most runs at once, if the control run permits. */
   readonly jobs: number;
   /** A cluster's usual time to start. It sets the control run's length and the estimate of the time left. */
@@ -115,6 +125,21 @@ export const REAL_DATABASES: Readonly<Record<DatabaseId, RealDatabase>> = {
     jobs: 4,
     startSeconds: 16,
     load: () => import("./weaviate.ts"),
+  },
+  cassandra: {
+    id: "cassandra",
+    presets: ["cassandra"],
+    readVersions: readCassandraVersions,
+    client: "cassandra-driver",
+    controllerMachines: 0,
+    canSearch: true,
+    canShard: true,
+    explainUnsupported: explainUnsupportedRing,
+    keptDefaults: { commitlog_sync: "periodic" },
+    impossibleFailures: { "disk-loss": "an emptied node rejoins only if an operator starts it with replace_address" },
+    jobs: 1,
+    startSeconds: 30,
+    load: () => import("./cassandra.ts"),
   },
 };
 

@@ -2,7 +2,7 @@
 import { formatList } from "../../../src/base/formatText.ts";
 import { InputError } from "../../../src/cli/exit.ts";
 import { listMismatches } from "../../../src/data/databases/equivalentSettings.ts";
-import { listMappedOptions } from "../../../src/data/databases/settings/settingTable.ts";
+import { findFixed, listMappedOptions } from "../../../src/data/databases/settings/settingTable.ts";
 import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
@@ -62,6 +62,12 @@ export function checkReproducible({ name, setup, tested }: DrillColumn): RealDat
     throw refuse(
       `the rig cannot shard this database. Remove the shards, or use --preset ${namePresetsThat("canShard")}.`,
     );
+  const unsupported = database.explainUnsupported?.(config);
+  if (unsupported !== undefined) throw refuse(unsupported);
+  for (const given of Object.keys(setup.cluster?.settings ?? {})) {
+    const kept = database.keptDefaults?.[findFixed(preset.database.settings, given)?.name ?? given];
+    if (kept !== undefined) throw refuse(`the real servers always have ${given}=${kept}. Remove ${given}.`);
+  }
   const { controller } = config.cluster;
   if (
     database.isControllerBuiltIn &&

@@ -94,8 +94,19 @@ describe("the real runs of a drill", () => {
     expect(batch.omitted).toEqual([expect.stringContaining("controller-down was not run")]);
   });
 
+  it("give Cassandra its settings and a ring, and say why it cannot lose a disk", () => {
+    const batch = plan("--preset cassandra --set nodes=4 --set replication_factor=2 --set consistency=ONE");
+    const { settings, shards } = batch.control.plan.layout;
+    expect(settings).toEqual({ replication_factor: 2, consistency: "ONE", hinted_handoff_enabled: true });
+    expect(shards.map((names) => names.join())).toEqual(["m1,m2", "m2,m3", "m3,m4", "m4,m1"]);
+    expect(batch.omitted).toEqual([expect.stringMatching(/disk-loss was not run.*replace_address/)]);
+  });
+
   it.each([
-    ["--preset cassandra", "no real server"],
+    ["--preset cassandra --set replication={'a':2,'b':2}", "only one data centre"],
+    ["--preset cassandra --set shards.count=2 --set shards.machines=4", "Use --set nodes=4"],
+    ["--preset cassandra --set commitlog_sync=batch", "Remove commitlog_sync"],
+    ["--preset cassandra --failure disk-loss", "replace_address"],
     ["--set cluster.replicas=3", "no real server"],
     ["--preset patroni --set cluster.controller.promotionTime=5s", "cannot reproduce cluster.controller.promotionTime"],
     ["--preset etcd --set network.loss=0.1", "cannot reproduce network.loss"],

@@ -98,6 +98,7 @@ function planTask(task: FailureTask, database: RealDatabase, extraSettings: Sett
 
 function explainImpossible({ id }: DrillCell, { tested }: DrillColumn, database: RealDatabase): string | undefined {
   if (id === "zone-outage") return "the rig has no zones";
+  if (database.impossibleFailures?.[id] !== undefined) return database.impossibleFailures[id];
   const isShared = database.isControllerBuiltIn && listMemberMachines(configOfSetup(tested)).length > 0;
   return id === "controller-down" && isShared ? "the controller is part of the data servers’ processes" : undefined;
 }

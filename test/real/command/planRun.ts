@@ -20,7 +20,7 @@ import type { FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
 
 const LEADER_FIRST = ["leader", "inSync", "follower"];
 /** Adapters pass settings on to servers, which would refuse these. Clients follow the read policy instead. */
-const SEARCH_SETTINGS = ["target_session_attrs", "role", "preference", "consistency"];
+const SEARCH_SETTINGS = ["target_session_attrs", "role", "preference"];
 
 function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingValues {
   const { groups } = present(findAppliedPreset(scenario), "the scenario's preset").database.settings;

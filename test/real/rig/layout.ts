@@ -5,7 +5,7 @@ import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests
 import type { MemberSpan, SearchVerdict } from "../../../src/data/drill/searches/searchTypes.ts";
 import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 
-export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch" | "qdrant" | "weaviate";
+export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch" | "qdrant" | "weaviate" | "cassandra";
 
 /** A machine. A data machine has the name that the scenario gives it, such as `r1` or `m1`. */
 export interface Host {

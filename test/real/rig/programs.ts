@@ -17,11 +17,15 @@ function isExecutable(file: string): boolean {
   }
 }
 
+/** Every program of this name, in the order of the PATH and with symbolic links resolved. */
+export function listPrograms(name: string): readonly string[] {
+  const files = searchPath()
+    .split(delimiter)
+    .map((folder) => resolve(folder, name));
+  return [...new Set(files.filter(isExecutable).map((file) => realpathSync(file)))];
+}
+
 /** The program's file, with symbolic links resolved. */
 export function findProgram(name: string): string | undefined {
-  const file = searchPath()
-    .split(delimiter)
-    .map((folder) => resolve(folder, name))
-    .find(isExecutable);
-  return file && realpathSync(file);
+  return listPrograms(name)[0];
 }

@@ -40,6 +40,8 @@ export async function runRealTrial(plan: RunPlan, logFolder: string, onStarted: 
   onStarted();
 
   const origin = performance.now();
+  // This line of rig.log relates the times of requests and probes to those in the servers' logs.
+  console.log(`Time 0 is ${new Date().toISOString()}.`);
   const now = (): Micros => millis(performance.now() - origin);
   const sleepUntil = (at: number): Promise<void> => sleep(Math.max(0, at - toMillis(now())));
   const waitWhile = async (isBusy: () => boolean, limit: Micros): Promise<void> => {
