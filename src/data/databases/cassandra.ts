@@ -1,3 +1,4 @@
+import { seconds } from "../../base/units.ts";
 import { type Database, NO_DOCUMENTED_EQUIVALENT, type TemplatesByQuorum, toSourceList } from "./databaseEntry.ts";
 import { CASSANDRA_SETTINGS } from "./settings/cassandra.ts";
 
@@ -59,6 +60,7 @@ export const CASSANDRA: Database = {
       title: "Cassandra",
       summary: "Three replicas without a leader. Writes wait for two, and hinted handoff repairs the third.",
       keywords: ["Apache Cassandra"],
+      measuredRestartTime: seconds(20),
       cluster: {
         replicas: 3,
         mode: "leaderless",
@@ -74,7 +76,7 @@ export const CASSANDRA: Database = {
           bootstrap: true,
           hintInterval: "10s",
           dropsLateWrites: true,
-          forwardSearchesFor: "18s",
+          forwardSearchesFor: "10s",
           rotatingClients: true,
         },
       },
@@ -84,13 +86,17 @@ export const CASSANDRA: Database = {
         "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE. A search fails if any shard does not answer.",
         "Hints, a max_hint_window of three hours, blocking read repair and a gc_grace_seconds of ten days are the defaults.",
         "A real node stores its pending hints when it shuts down, which drain stands for.",
+        "Hints leave every 10 s, as in the source code, and a node that wakes drops the writes that have timed out. Real hints arrived 7 to 18 s after a freeze or a partition.",
+        "The Node.js driver rotates over the nodes, and a coordinator reads one replica, which is often not its own. forwardSearchesFor is fitted to version 5.0.9, whose nodes asked a failed replica for up to 13 s, although gossip needed about 19 s to declare it down.",
+        "The restart time ends when the peers see the node, which is about 8 s before it accepts clients. It comes from a loaded machine.",
       ],
       differences: [
         "An operator schedules real anti-entropy repairs. The preset runs none.",
         "A real node cannot rejoin with an empty disk. The simulation assumes that an operator replaces it at once (replace_address), so that it streams the data before it answers.",
         "Real vector searches are downgraded to ONE or LOCAL_ONE. Here, one R applies to searches and to reads by id, so a larger R fails searches that Cassandra would answer.",
-        "Real drivers rotate over the nodes, so a frozen node delays the searches of every client. Without shards, simulated clients prefer the nearest node.",
-        "Real hints are sent every 10 s, so a returning node can give wrong answers for that much longer. A killed node can lose 10 s of hints, and a simulated one only 0.5 s.",
+        "A real coordinator stays with one replica for seconds or minutes, so real runs vary more than the seeds. A simulated one draws a replica for each search.",
+        "The real driver repeats an idempotent request on another node after a timeout, and sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
+        "A killed node can lose 10 s of hints, and a simulated one only 0.5 s. It can also lose a write that it had just confirmed, for which no hint exists.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",
         "Real writes are acknowledged up to 10 s before they are on disk.",
       ],

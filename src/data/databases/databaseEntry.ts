@@ -7,6 +7,7 @@ import type { LeaderlessConfig } from "../../model/protocol/leaderless/leaderles
 import type { MetadataConfig } from "../../model/protocol/leaderless/metadata.ts";
 import type { ClientLoadOptions } from "../../model/protocol/overload/overload.ts";
 import type { Routing } from "../../model/protocol/shards/shards.ts";
+import type { FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 
@@ -108,7 +109,7 @@ export interface PresetEntry {
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
   /**
-   * The median time from a real server's launch to its first answer, rounded up to one digit, as a test of the
+   * The median time from a real server's launch until it serves, rounded up to one digit, as a test of the
    * recordings checks. Only the drill uses it: in `cluster`, it would change the runs of stored files that name the preset.
    */
   readonly measuredRestartTime?: Micros;
@@ -175,6 +176,8 @@ export interface Database {
   /** Absent only if the presets are no safer than a default installation. */
   readonly riskyDefaults?: readonly RiskyDefault[];
   readonly cellWarnings?: readonly WarningRule[];
+  /** For a failure with wrong answers: what was tried against them on real servers, and with what result. */
+  readonly realRemedies?: Readonly<Partial<Record<FailureId, string>>>;
   /** Settings that guarantee less than their names suggest, worst first. */
   readonly traps: readonly string[];
   /** The pages and source files on which the entry is based. */

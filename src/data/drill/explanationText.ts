@@ -12,6 +12,7 @@ import { describeRealFinding, listRealFindings } from "./realFindings.ts";
 import { describeRecordedRuns } from "./recordedRuns.ts";
 import { explainSearches } from "./searches/searchCauseText.ts";
 import { describeFlaws } from "./searches/searchText.ts";
+import { presetOfSetup } from "./setupChanges.ts";
 import { sortAdvice } from "./suggestions/rankSuggestions.ts";
 import {
   describeGain,
@@ -54,9 +55,10 @@ function explainWrites(result: CellResult, column: DrillColumn): readonly string
 function listSearchLines({ searches: { worst } }: CellResult, column: DrillColumn): readonly string[] {
   const cause = explainSearches(worst, column);
   const { wrongSeconds, worstAnswer } = worst.searches;
+  const remedy = presetOfSetup(column.setup)?.database.realRemedies?.[worst.failure];
   return [
     ...(cause === undefined ? [] : [`Searches: ${cause}`]),
-    ...(wrongSeconds === 0 ? [] : [`Worst answer: ${describeFlaws(worstAnswer)}.`]),
+    ...(wrongSeconds === 0 ? [] : [`Worst answer: ${describeFlaws(worstAnswer)}.`, ...(remedy === undefined ? [] : [remedy])]),
   ];
 }
 

@@ -19,6 +19,7 @@ import { collectEvidence, collectEvidenceOf, listChangedCells, listExplainedIds,
 import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
 import { predictCell } from "./predictCell.ts";
 import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
+import { findStartSeconds } from "./recordedTimes.ts";
 import { listRecordingNames, readRecording } from "./recording.ts";
 import { listUnwarnedPromises, scoreCell } from "./scoreRecording.ts";
 import { summarizeReal } from "./writeFigures.ts";
@@ -86,10 +87,12 @@ describe("the measured restart times", () => {
   };
 
   it.each(PRESETS)("are in the preset $name", ({ database, measuredRestartTime, realScore }) => {
-    const restarts = recordings
+    const starts = recordings
       .filter(({ setup }) => findAppliedPreset(setup)?.database === database)
-      .flatMap(({ cells }) => cells.flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? [])));
-    const measured = median(restarts, ({ startSeconds }) => startSeconds);
+      .flatMap(({ setup, cells }) =>
+        cells.flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? [])).map((one) => findStartSeconds(setup, one)),
+      );
+    const measured = median(starts);
     expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(
       realScore && roundUp(present(measured, "a start")),
     );

@@ -1,11 +1,12 @@
 // Gives a simulated trial the times that a real run had. A simulated server serves as soon as it is restarted, whereas
 // a real one is down until it has started.
-import { after, earlier, later, type Micros, millis, seconds, toSeconds, ZERO } from "../../../src/base/units.ts";
+import { after, earlier, later, type Micros, millis, NEVER, seconds, toSeconds, ZERO } from "../../../src/base/units.ts";
 import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
 import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
-import type { FailureTask } from "../../../src/data/drill/drillTypes.ts";
+import type { ClusterSetup, FailureTask } from "../../../src/data/drill/drillTypes.ts";
 import { FAILURES } from "../../../src/data/drill/failureTable.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
+import type { Restart } from "../rig/layout.ts";
 import type { RecordedRun } from "./recording.ts";
 
 /** What a simulated trial may know about a real run. */
@@ -18,19 +19,24 @@ function findLongest({ restarts }: RunTimes, time: "downSeconds" | "startSeconds
   return restarts && millis(Math.round(1_000 * Math.max(...restarts.map((restart) => restart[time]))));
 }
 
+/** Cassandra's logs show that a node takes writes from its peers for this long before it answers a client. */
+const CASSANDRA_PEER_LEAD_SECONDS = 8;
+
+/** The part of a real start after which a simulated server is back. */
+export function findStartSeconds(setup: ClusterSetup, { startSeconds }: Restart): number {
+  const lead = findAppliedPreset(setup)?.name === "cassandra" ? CASSANDRA_PEER_LEAD_SECONDS : 0;
+  return Math.max(0, startSeconds - lead);
+}
+
 /** A start that needs the metadata's leader includes the wait for an election, which the trial must find by itself. */
-function withoutElectionWaits({ setup }: FailureTask, run: RunTimes): RunTimes {
-  const usual = findAppliedPreset(setup)?.measuredRestartTime;
-  if (usual === undefined || !configOfSetup(setup).cluster.metadata?.neededToStart) return run;
-  const restarts = run.restarts?.map(({ host, downSeconds, startSeconds }) => {
-    const wait = Math.max(0, startSeconds - toSeconds(usual));
-    return { host, downSeconds: downSeconds - wait, startSeconds: startSeconds - wait };
-  });
-  return { ...run, restarts };
+function shortenRestart(setup: ClusterSetup, restart: Restart): Restart {
+  const usual = configOfSetup(setup).cluster.metadata?.neededToStart && findAppliedPreset(setup)?.measuredRestartTime;
+  const startSeconds = Math.min(findStartSeconds(setup, restart), toSeconds(usual || NEVER));
+  return { ...restart, startSeconds, downSeconds: restart.downSeconds - restart.startSeconds + startSeconds };
 }
 
 export function withRecordedTimes(task: FailureTask, recorded: RunTimes): FailureTask {
-  const run = withoutElectionWaits(task, recorded);
+  const run = { ...recorded, restarts: recorded.restarts?.map((restart) => shortenRestart(task.setup, restart)) };
   const { setup, failure, downtime } = task;
   const { victim, ending } = FAILURES[failure];
   const start = findLongest(run, "startSeconds") ?? findAppliedPreset(setup)?.measuredRestartTime ?? ZERO;

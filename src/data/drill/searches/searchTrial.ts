@@ -37,6 +37,8 @@ export class SearchTrial {
   #usualAnswers: readonly number[] = [];
   /** The number of searches until they had resumed. A later failure, such as a lost packet, is not due to the fault. */
   #countedSearches: number | undefined;
+  /** Whether a repair was pending at the last check. If it has happened since, no probe may have seen it yet. */
+  #wasRepairing = false;
 
   /** The run must have had no event yet, and must already have its other meters. */
   constructor(script: ScriptedRun, isThorough = false) {
@@ -130,7 +132,11 @@ export class SearchTrial {
     // If tombstones expire while requests are in flight, even the last delete can be undone on all replicas alike.
     if (!isSettled && leaderlessConfigOf(this.#script.config.cluster).tombstoneGrace < conditions.clientTimeout)
       return true;
-    if (doReplicasDiffer(records, last, grace)) return !isSettled || this.#meter.mayRepairItself();
+    if (doReplicasDiffer(records, last, grace)) {
+      const wasRepairing = this.#wasRepairing;
+      this.#wasRepairing = this.#meter.mayRepairItself();
+      return !isSettled || wasRepairing || this.#wasRepairing;
+    }
     // If all replicas give the same wrong answer, none can repair another.
     return !isSettled && listWrongAnswers(records, last, grace).length > 0;
   }
