@@ -50,7 +50,12 @@ export const CASSANDRA: Database = {
     },
     { isSafer: () => true, text: "acknowledges writes up to 10 s before they are on disk (not simulated)" },
   ],
+  realRemedies: {
+    "rolling-restart":
+      "On Cassandra 5.0.9 with three copies at QUORUM, answers were wrong for 63 and 67 s. Waiting after each node until no node had a hints file cut that to 21 and 23 s. Writing at ALL prevented wrong answers, but stopped writes for up to 25 s in each restart.",
+  },
   traps: [
+    "A node that returns answers searches before it has its hints, and healthy nodes forward searches to it.",
     "A vector search at a level above one replica is downgraded to ONE or LOCAL_ONE with a warning, so W + R > N does not apply to it.",
     "CONSISTENCY is a cqlsh command. In a driver, set the level on the statement.",
   ],

@@ -58,7 +58,9 @@ function listSearchLines({ searches: { worst } }: CellResult, column: DrillColum
   const remedy = presetOfSetup(column.setup)?.database.realRemedies?.[worst.failure];
   return [
     ...(cause === undefined ? [] : [`Searches: ${cause}`]),
-    ...(wrongSeconds === 0 ? [] : [`Worst answer: ${describeFlaws(worstAnswer)}.`, ...(remedy === undefined ? [] : [remedy])]),
+    ...(wrongSeconds === 0
+      ? []
+      : [`Worst answer: ${describeFlaws(worstAnswer)}.`, ...(remedy === undefined ? [] : [remedy])]),
   ];
 }
 

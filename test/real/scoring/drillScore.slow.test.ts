@@ -90,7 +90,9 @@ describe("the measured restart times", () => {
     const starts = recordings
       .filter(({ setup }) => findAppliedPreset(setup)?.database === database)
       .flatMap(({ setup, cells }) =>
-        cells.flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? [])).map((one) => findStartSeconds(setup, one)),
+        cells
+          .flatMap(({ runs }) => runs.flatMap((run) => run.restarts ?? []))
+          .map((one) => findStartSeconds(setup, one)),
       );
     const measured = median(starts);
     expect(measuredRestartTime && toSeconds(measuredRestartTime)).toBe(

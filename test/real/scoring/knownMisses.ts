@@ -99,29 +99,28 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     writes: ["patroni-two-machines: leader-isolated"],
   },
   {
-    title: "Simulated retries keep a client on the silent node",
+    title: "Chance decides how many searches reach a silent node",
     explanation:
-      "A retry advances the round robin, so with two nodes nearly every new search starts at the silent one. Fewer real searches failed. The real follower also answered from stale data when it woke, of which the cell warns.",
-    searches: [
-      "opensearch-searches: leader-pause",
-      "opensearch-searches: follower-pause",
-      "opensearch-searches: disk-loss",
-    ],
+      "A simulated search reaches either copy with the same probability, so about half of them fail until the node is declared down. In this single run, three quarters did.",
+    searches: ["opensearch-searches: leader-isolated"],
   },
   {
-    title: "A returning Qdrant node trusts its stale copy",
+    title: "A returning Qdrant node also takes writes",
     explanation:
-      "Until the consensus reaches it, the node answers searches and takes writes. If the other replica is down, those writes are lost. A simulated replica learns its state at once, so these cells have warnings.",
+      "It does so until the consensus reaches it. If the other replica is down, those writes are lost. A simulated replica only answers searches in that time, so these cells have a warning.",
     writes: [
       "qdrant-defaults: follower-then-leader after 7 s, does not lead the controller",
       "qdrant-defaults: follower-then-leader after 7 s, leads the controller",
     ],
+  },
+  {
+    title: "The consensus reaches a restarted Qdrant node after a varying time",
+    explanation:
+      "If it must first elect a leader, the simulated node is stale for 2 s, which is the least time that counts. Real nodes were stale for 0 to 3 s. A real Raft leader also stays in office without a majority, and then needs no election.",
     searches: [
-      "qdrant-defaults: leader-pause, does not lead the controller",
-      "qdrant-defaults: follower-pause, does not lead the controller",
-      "qdrant-defaults: follower-then-leader after 7 s, does not lead the controller",
-      "qdrant-defaults: follower-then-leader after 7 s, leads the controller",
       "qdrant-defaults: leader-restart, leads the controller",
+      "qdrant-three-copies: follower-then-leader after 7 s, does not lead the controller",
+      "qdrant-three-copies: follower-then-leader after 7 s, leads the controller",
     ],
   },
   {
@@ -137,34 +136,31 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "The end of an isolation varies",
     explanation:
-      "The drill always says that the replicas may never agree, but they agreed after 3 of 10 isolations with two copies, and after both with three. The isolated node stayed stale for up to 5 s longer than simulated, and once kept its writes instead of losing them. With two copies, real clients also lost only one search, probably because a failed write makes their load balancer move the searches too.",
+      "With two copies, the drill always says that the replicas may never agree, but they agreed after 3 of 10 isolations. The isolated node once kept its writes instead of losing them. Real clients also lost only one search, probably because a failed write makes their load balancer move the searches too.",
     writes: ["qdrant-long-isolation: leader-isolated, leads the controller"],
     searches: [
       "qdrant-defaults: leader-isolated, does not lead the controller",
       "qdrant-defaults: leader-isolated, leads the controller",
       "qdrant-long-isolation: leader-isolated, does not lead the controller",
       "qdrant-long-isolation: leader-isolated, leads the controller",
-      "qdrant-three-copies-isolation: leader-isolated, does not lead the controller",
-      "qdrant-three-copies-isolation: leader-isolated, leads the controller",
     ],
   },
   {
-    title: "An isolated node that lacks a shard gives no answers",
+    title: "Healthy Qdrant nodes do not wait for a silent peer",
     explanation:
-      "The drill counts its stale replicas as wrong answers, but its real searches failed until the partition healed. The healthy nodes lost no search, probably because Qdrant prefers its own replica and otherwise asks two at once.",
+      "They lost no search, probably because Qdrant prefers its own replica and otherwise asks two at once. A simulated client asks one replica of each shard.",
     searches: [
       "qdrant-shards: leader-isolated, does not lead the controller",
       "qdrant-shards: leader-isolated, leads the controller",
     ],
   },
   {
-    title: "A Weaviate node cannot finish starting without a Raft leader",
+    title: "A Weaviate node waits for a Raft leader for a varying time",
     explanation:
-      "It accepts connections, but fails searches with “could not find class”. The rig's load balancer checks only that a node is alive, so clients reached it. A simulated node serves at once, so these cells have a warning.",
+      "Real starts took 2 to 10 s, and clients lost up to three searches on the starting node. Simulated elections have fixed times, and a cell can turn on a single search. A slow start also shortens the real time to agreement, from which it is subtracted.",
     searches: [
       "weaviate-defaults: follower-then-leader after 7 s, leads the controller",
-      "weaviate-defaults: leader-restart, leads the controller",
-      "weaviate-no-repair: leader-restart, leads the controller",
+      "weaviate-no-repair: follower-then-leader after 7 s, leads the controller",
       "weaviate-two-nodes: leader-crash, does not lead the controller",
       "weaviate-two-nodes: leader-crash, leads the controller",
     ],
@@ -184,6 +180,28 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
       "weaviate-no-repair: follower-then-leader after 7 s, does not lead the controller",
       "weaviate-no-repair: follower-then-leader after 7 s, leads the controller",
     ],
+  },
+  {
+    title: "Real runs of Cassandra vary more than the tolerance",
+    explanation:
+      "The phase of two timers decides when the hints arrive, and a coordinator's choice of replica decides whether a probe sees the stale node, or waits for the dead one. After a kill, the nodes agreed again after 1 to 18 s in four runs. The rig's nodes also start together, so their timers are closer than the simulated ones.",
+    searches: [
+      "cassandra-defaults: leader-crash",
+      "cassandra-defaults: leader-restart",
+      "cassandra-defaults: follower-then-leader after 4 s",
+    ],
+  },
+  {
+    title: "A fault of 10 s is too short for Cassandra's forwarded searches",
+    explanation:
+      "More than half of the searches fail for that long, so with some seeds one client's last three do, which counts as an outage until the repair. The drill's own faults last 20 s. After the isolation, the real hints also came about 5 s sooner.",
+    searches: ["cassandra-defaults: leader-pause", "cassandra-defaults: leader-isolated"],
+  },
+  {
+    title: "Cassandra refuses a write that cannot reach its level",
+    explanation:
+      "If gossip knows that too few replicas are up, the write is stored nowhere. A simulated write that fails stays on the replicas that it reached, so the replicas differ until the hints arrive.",
+    searches: ["cassandra-all: rolling-restart"],
   },
 ];
 

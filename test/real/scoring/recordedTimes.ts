@@ -1,6 +1,16 @@
 // Gives a simulated trial the times that a real run had. A simulated server serves as soon as it is restarted, whereas
 // a real one is down until it has started.
-import { after, earlier, later, type Micros, millis, NEVER, seconds, toSeconds, ZERO } from "../../../src/base/units.ts";
+import {
+  after,
+  earlier,
+  later,
+  type Micros,
+  millis,
+  NEVER,
+  seconds,
+  toSeconds,
+  ZERO,
+} from "../../../src/base/units.ts";
 import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
 import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
 import type { ClusterSetup, FailureTask } from "../../../src/data/drill/drillTypes.ts";
