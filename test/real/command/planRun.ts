@@ -16,19 +16,24 @@ import { memberCount, type RunConfig } from "../../../src/model/protocol/config/
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { listControllerMembers } from "../../../src/model/protocol/controller/controllerMembers.ts";
 import type { RealDatabase } from "../adapters/realDatabases.ts";
-import type { FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
+import type { DatabaseId, FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
 
 const LEADER_FIRST = ["leader", "inSync", "follower"];
 /** Adapters pass settings on to servers, which would refuse these. Clients follow the read policy instead. */
-const SEARCH_SETTINGS = ["target_session_attrs", "role", "preference"];
+const SEARCH_SETTINGS: Readonly<Partial<Record<DatabaseId, string>>> = {
+  etcd: "consistency",
+  redis: "role",
+  patroni: "target_session_attrs",
+  opensearch: "preference",
+};
 
-function readFullSettings(scenario: ScenarioFile, config: RunConfig): SettingValues {
+function readFullSettings(scenario: ScenarioFile, config: RunConfig, { id }: RealDatabase): SettingValues {
   const { groups } = present(findAppliedPreset(scenario), "the scenario's preset").database.settings;
   const values = readSettings(groups, config, expandSettings(scenario).entered);
   return Object.fromEntries(
     listRows(...groups).flatMap(({ name, prefix = "" }) => {
       const value = values[name];
-      return value === undefined || SEARCH_SETTINGS.includes(name) ? [] : [[`${prefix}${name}`, value]];
+      return value === undefined || name === SEARCH_SETTINGS[id] ? [] : [[`${prefix}${name}`, value]];
     }),
   );
 }
@@ -56,7 +61,7 @@ function planLayout(scenario: ScenarioFile, config: RunConfig, database: RealDat
   );
   return {
     database: database.id,
-    settings: readFullSettings(scenario, config),
+    settings: readFullSettings(scenario, config, database),
     readPolicy: config.cluster.readPolicy,
     members: members.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader)),
     controllers:
