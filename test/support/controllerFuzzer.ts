@@ -130,6 +130,7 @@ function withMembers(seed: number) {
     keepsTimers: seed % 5 < 2,
     rejoinTime: seed % 3 === 0 ? "700ms" : "0s",
     trustsOwnCopy: seed % 7 < 3,
+    survivorDecides: seed % 4 < 2,
     electsOnStart: seed % 3 === 0,
   };
   const regions = zones.map(({ name, machines }) => ({ name, replicas: machines }));

@@ -50,6 +50,16 @@ export const CASSANDRA: Database = {
     },
     { isSafer: () => true, text: "acknowledges writes up to 10 s before they are on disk (not simulated)" },
   ],
+  cellWarnings: [
+    {
+      when: (_, { cluster }) => cluster.replicaCount > 1,
+      failures: ["leader-crash", "leader-restart", "zone-outage"],
+      error: "answers",
+      server: "Cassandra 5.0.9",
+      text: "In Cassandra 5.0.9, a killed node can lack a write that it had just confirmed, until you run a repair.",
+      source: "https://cassandra.apache.org/doc/latest/cassandra/architecture/storage-engine.html",
+    },
+  ],
   realRemedies: {
     "rolling-restart":
       "On Cassandra 5.0.9 with three copies at QUORUM, answers were wrong for 63 and 67 s. Waiting after each node until no node had a hints file cut that to 21 and 23 s. Writing at ALL prevented wrong answers, but stopped writes for up to 25 s in each restart.",
@@ -101,7 +111,7 @@ export const CASSANDRA: Database = {
         "Real vector searches are downgraded to ONE or LOCAL_ONE. Here, one R applies to searches and to reads by id, so a larger R fails searches that Cassandra would answer.",
         "A real coordinator stays with one replica for seconds or minutes, so real runs vary more than the seeds. A simulated one draws a replica for each search.",
         "The real driver repeats an idempotent request on another node after a timeout, and sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
-        "A killed node can lose 10 s of hints, and a simulated one only 0.5 s. It can also lose a write that it had just confirmed, for which no hint exists.",
+        "A killed node can lose 10 s of hints, and a simulated one only 0.5 s.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",
         "Real writes are acknowledged up to 10 s before they are on disk.",
       ],

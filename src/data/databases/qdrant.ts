@@ -165,6 +165,7 @@ export const QDRANT: Database = {
           announcesDown: true,
           rejoinTime: "2500ms",
           trustsOwnCopy: true,
+          survivorDecides: true,
         },
       },
       clients: {
@@ -176,6 +177,7 @@ export const QDRANT: Database = {
         "A node then disables the silent peer by itself, if write_consistency_factor replicas remain. An election does not restart the attempts (keepsTimers).",
         "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s with the default update_rate_limit on two cores.",
         "A node that returns answers from its old state until the consensus reaches it (trustsOwnCopy). After a freeze or an isolation, that took 2 to 4 s unless the consensus had elected a new leader meanwhile, and rejoinTime is fitted to those runs.",
+        "Of two nodes, the survivor disables the other without the consensus, and goes on writing (survivorDecides).",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
@@ -187,7 +189,7 @@ export const QDRANT: Database = {
         "The JavaScript client knows one address, waits 300 s and does not retry. The Python client waits only 5 s, so a pause of 9 s raises errors. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
-        "A real write that finds a peer silent waits up to 30 s more for the consensus. A simulated one waits without a limit.",
+        "A real write that finds a peer silent waits up to 30 s more for the consensus, and then fails. With two nodes, the consensus has no majority, so those writes always fail and collections cannot be changed, whereas the simulation acknowledges them. A real survivor of a larger cluster also carries on without a majority, but a simulated follower does not.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
         "Real writes are acknowledged up to 5 s before they are on disk.",
       ],

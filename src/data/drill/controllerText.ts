@@ -6,11 +6,12 @@ import { memberCount, type RunConfig } from "../../model/protocol/config/config.
 import { metadataOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerMember } from "../../model/protocol/controller/controller.ts";
 import {
+  countNeededMembers,
+  groupConfigOf,
   listControllerMembers,
   listPlaces,
   listSinglePointsOfFailure,
 } from "../../model/protocol/controller/controllerMembers.ts";
-import { countVotesToElect } from "../../model/protocol/replication/quorumRules.ts";
 import type { Preset } from "../databases/presets.ts";
 import { nameMember } from "./clusterSetup.ts";
 
@@ -91,7 +92,7 @@ export function warnAboutMajority(config: RunConfig): readonly string[] {
   const named =
     isShared && machines.length === 1 ? ["the one machine that votes"] : machines.map((id) => nameMember(config, id));
   const all = listControllerMembers(config);
-  const isFragile = all.length > 0 && countVotesToElect(all.length) === all.length;
+  const isFragile = all.length > 0 && countNeededMembers(groupConfigOf(config.cluster), all.length) === all.length;
   const victims = [
     ...named,
     ...(isFragile && all.some(({ address }) => !isReplica(address)) ? ["a member’s own machine"] : []),

@@ -17,6 +17,7 @@ import type {
   MemberView,
 } from "../protocol/controller/controller.ts";
 import {
+  countNeededMembers,
   type GroupConfig,
   groupConfigOf,
   listControllerMembers,
@@ -137,11 +138,13 @@ export function areConnected(machines: Machines, one: Address, other: Address): 
   return reachesMember(machines, one, other) && reachesMember(machines, other, one);
 }
 
-/** The members that run and have two-way links to a majority, counting themselves. */
+/** The members that run and have two-way links to a majority, counting themselves, or else the survivor. */
 function listCandidates(group: ControllerGroup, machines: Machines): readonly Address[] {
   const voting = group.members.map(({ address }) => address).filter((one) => readStatus(group, machines, one) === "up");
   const needed = countVotesToElect(group.members.length);
-  return voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
+  const able = voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
+  if (able.length > 0 || countNeededMembers(group.config, group.members.length) === needed) return able;
+  return voting.toSorted((a, b) => b - a).slice(0, 1);
 }
 
 function openVacancy(group: ControllerGroup, now: Micros): Vacancy {
@@ -311,7 +314,7 @@ export function reviewGroup(
       ownStatus: readOwnStatus(group, machines, member.address),
       reaches: machines.ids.filter((id) => areConnected(machines, member.address, id)),
     })),
-    needed: countVotesToElect(members.length),
+    needed: countNeededMembers(group.config, members.length),
     leader: vacancy === undefined ? leader : undefined,
     ...(group.config.runs === "metadata" && vacancy?.canResume === false && { lossNoticedAt: vacancy.noticedAt }),
     ...(machines.ids.length > (group.config.voters ?? Infinity) && {

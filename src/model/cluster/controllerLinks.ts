@@ -101,6 +101,7 @@ function followController(
   const { successor } = view.election ?? {};
   // Like a command, the event is reported before it takes effect, so that observers can settle the time up to now.
   if (event !== undefined) reportWorldEvent(state, state.now, event);
+  if (state.config.cluster.controller?.survivorDecides) controller.actsAlone = view.members.length === 2;
   controller.placement = {
     group: view,
     majority: findLocalMajority(view, ids, machineOf),

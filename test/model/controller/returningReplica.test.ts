@@ -51,6 +51,26 @@ it.each([false, true])("a restarted replica answers without the controller if tr
   expect(run.answers(2, 4.3, 6)).toEqual([]);
 });
 
+describe("a controller of two members", () => {
+  const TWO = { members: "shared", leaderTimeout: "200ms", rejoinTime: "1s" };
+
+  it.each([false, true])("fails over without a majority if survivorDecides is %s", (survivorDecides) => {
+    const run = play([act(1, "crash", "r1", { for: "2s" })], { ...TWO, survivorDecides });
+    expect(run.acknowledgedBetween(2.4, 3) > 0).toBe(survivorDecides);
+  });
+
+  it("keeps even a restarted replica waiting, and then takes it back", () => {
+    const run = play([act(1, "crash", "r1", { for: "2s" })], { ...TWO, survivorDecides: true, trustsOwnCopy: true });
+    expect(run.countPositions(1, 3.2, 4)).toBe(1);
+    expect(run.controller.assignment.inSync).toEqual([1, 2]);
+  });
+
+  it.each(["r1", "r2"])("appoints only one leader in a partition, if %s led the members", (firstMember) => {
+    const run = play([act(1, "isolate", "r1")], { ...TWO, survivorDecides: true, firstMember });
+    expect(run.eventsOf("leaderAppointed")).toMatchObject([{ leader: 2 }]);
+  });
+});
+
 it("random load balancing keeps sending about half of the searches to a frozen replica", () => {
   const setup = { workload: { ...workload, loadBalancing: "random", maxInFlight: 200, hedgeAfter: "0s" } };
   const { eventsOf } = runWithController([act(0, "pause", "r2")], setup);

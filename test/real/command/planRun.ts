@@ -19,12 +19,13 @@ import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { DatabaseId, FaultStep, Host, Layout, RunPlan } from "../rig/layout.ts";
 
 const LEADER_FIRST = ["leader", "inSync", "follower"];
-/** Adapters pass settings on to servers, which would refuse these. Clients follow the read policy instead. */
-const SEARCH_SETTINGS: Readonly<Partial<Record<DatabaseId, string>>> = {
+/** Adapters pass settings on to servers. In place of these, they follow the layout's read policy or voters. */
+const LAYOUT_SETTINGS: Readonly<Partial<Record<DatabaseId, string>>> = {
   etcd: "consistency",
   redis: "role",
   patroni: "target_session_attrs",
   opensearch: "preference",
+  weaviate: "RAFT_BOOTSTRAP_EXPECT",
 };
 
 function readFullSettings(scenario: ScenarioFile, config: RunConfig, { id }: RealDatabase): SettingValues {
@@ -33,7 +34,7 @@ function readFullSettings(scenario: ScenarioFile, config: RunConfig, { id }: Rea
   return Object.fromEntries(
     listRows(...groups).flatMap(({ name, prefix = "" }) => {
       const value = values[name];
-      return value === undefined || name === SEARCH_SETTINGS[id] ? [] : [[`${prefix}${name}`, value]];
+      return value === undefined || name === LAYOUT_SETTINGS[id] ? [] : [[`${prefix}${name}`, value]];
     }),
   );
 }

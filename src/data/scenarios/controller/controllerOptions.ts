@@ -222,6 +222,11 @@ export const controllerShape = {
     neutral: false,
     about: "If a majority of the members has restarted, they elect without waiting for `leaderTimeout`.",
   }),
+  survivorDecides: option(flag, {
+    neutral: false,
+    about:
+      "If the controller has exactly two members, one decides without the other, and `rejoinTime` applies to every replica that returns. If they are separated, the member on the higher machine decides.",
+  }),
 } satisfies OptionsFor<ControllerConfig>;
 
 export const NEUTRAL_CONTROLLER_OPTIONS = collectNeutralOptions(controllerShape, [

@@ -122,7 +122,7 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
 /** Runs of earlier releases lack these options, and are still based on their preset. */
 const NEWER_OPTIONS = [
   ...["announcesDown", "dropFollowerAfter", "keepsTimers"].map((name) => `cluster.controller.${name}`),
-  ...["rejoinTime", "trustsOwnCopy", "electsOnStart"].map((name) => `cluster.controller.${name}`),
+  ...["rejoinTime", "trustsOwnCopy", "electsOnStart", "survivorDecides"].map((name) => `cluster.controller.${name}`),
   ...Object.keys(NEUTRAL_LEADERLESS_OPTIONS.values).map((name) => `cluster.leaderless.${name}`),
 ];
 

@@ -28,7 +28,12 @@ type Layout = Pick<RunConfig, "cluster" | "shards">;
 
 /** The options of a group whose members elect a leader. */
 export type GroupConfig = MetadataConfig &
-  Partial<Pick<ControllerConfig, "members" | "oddMembers" | "minMembers" | "detectsDisconnect" | "electsOnStart">> & {
+  Partial<
+    Pick<
+      ControllerConfig,
+      "members" | "oddMembers" | "minMembers" | "detectsDisconnect" | "electsOnStart" | "survivorDecides"
+    >
+  > & {
     readonly runs: "controller" | "metadata";
   };
 
@@ -88,13 +93,18 @@ export function listPlaces({ cluster, shards }: Layout): readonly Place[] {
   return cluster.regions.map(({ name, replicas }) => ({ name, machines: replicas }));
 }
 
+/** How many of `count` members must work together. */
+export function countNeededMembers(config: GroupConfig | undefined, count: number): number {
+  return config?.survivorDecides && count === 2 ? 1 : majorityOf(count);
+}
+
 /** The machines and zones whose loss alone leaves the controller without a majority. */
 export function listSinglePointsOfFailure(config: Layout): {
   readonly machines: readonly ReplicaId[];
   readonly zones: readonly string[];
 } {
   const members = listControllerMembers(config);
-  const spare = members.length - majorityOf(members.length);
+  const spare = members.length - countNeededMembers(groupConfigOf(config.cluster), members.length);
   const countIn = ({ name, machines }: Place): number =>
     members.filter(({ address, zone }) => zone === name || machines.some((id) => id === address)).length;
   const zones = listPlaces(config).filter((place) => members.length > 0 && countIn(place) > spare);
