@@ -3,12 +3,13 @@ import type { PresetName, RealScore } from "./databaseEntry.ts";
 
 // biome-ignore format: generated
 export const REAL_SCORES: Readonly<Partial<Record<PresetName, RealScore>>> = {
-  "opensearch": {"predicted":[3,3],"calibrated":[34,42],"searches":{"calibrated":[6,9]}},
+  "opensearch": {"predicted":[3,3],"calibrated":[34,42],"searches":{"calibrated":[8,9]}},
   "patroni": {"predicted":[2,3],"calibrated":[44,51],"searches":{"calibrated":[9,9]}},
   "patroni-sync": {"calibrated":[30,31]},
   "redis-sentinel": {"predicted":[3,3],"calibrated":[24,29]},
-  "qdrant": {"predicted":[8,8],"calibrated":[13,19],"searches":{"predicted":[4,8],"calibrated":[10,21]}},
-  "weaviate": {"predicted":[6,6],"calibrated":[23,26],"searches":{"predicted":[3,6],"calibrated":[23,26]}},
+  "qdrant": {"predicted":[8,8],"calibrated":[13,19],"searches":{"predicted":[4,8],"calibrated":[14,21]}},
+  "weaviate": {"predicted":[6,6],"calibrated":[23,26],"searches":{"predicted":[3,6],"calibrated":[24,26]}},
+  "cassandra": {"calibrated":[7,7],"searches":{"calibrated":[1,7]}},
   "mongodb": {"predicted":[3,3],"calibrated":[23,26]},
   "etcd": {"predicted":[3,3],"calibrated":[13,18]},
 };

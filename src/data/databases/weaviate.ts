@@ -32,6 +32,14 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/adapters/repos/db/shard_write_batch_objects.go`,
   },
   {
+    when: (_, { cluster }) => cluster.replicaCount > 1,
+    failures: ["leader-isolated"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, writes just after an isolation can reach only one copy, so the healthy nodes miss items too.`,
+    source: `${SOURCE_TREE}/cluster/router/router.go`,
+  },
+  {
     when: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
     failures: ["disk-loss"],
     error: "recovery",
@@ -110,7 +118,7 @@ export const WEAVIATE: Database = {
       differences: [
         "The preset has repair on. Before version 1.38, it is off unless the collection sets asyncEnabled.",
         "Real repair sends at most 1,000 objects at a time, so a large collection gives wrong answers for longer. While it has objects to send, it repeats every 5 s.",
-        "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, so writes just after an isolation can reach only one copy, and the healthy nodes miss items too.",
+        "A simulated node that returns counts towards quorums at once. Real nodes take a few seconds to notice it, and searches that need its shards fail while it starts. A restarted node without a vote refused searches for about 4 s, although Raft had a leader.",
         "The JavaScript client knows one address, waits 30 s for a search and 90 s for a write, and retries five times if the node is unavailable. A node without a replica asks a random one, as shards.routing=random does.",
         "Real reads by id can use a stronger level than searches. Here, one R applies to both, and a larger R corrects hits that Weaviate would return stale.",
         "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",

@@ -2,6 +2,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
 import { onlyLeaderAnswers } from "../protocol/config/effectiveConfig.ts";
+import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
 import { knownVoters, nextReplica, pickResponsiveReplica, rotatesAllRequests } from "./replicaBackoff.ts";
 import { type ClientRequest, readTarget } from "./state.ts";
 import type { ClientStepContext } from "./stepContext.ts";
@@ -9,6 +10,15 @@ import type { ClientStepContext } from "./stepContext.ts";
 function rotate({ state, at }: ClientStepContext): ReplicaId {
   state.roundRobinTarget = pickResponsiveReplica(state.known, nextReplica(state.known, state.roundRobinTarget), at);
   return state.roundRobinTarget;
+}
+
+/** With regional quorums, a client leaves its region only after a refusal, like a driver with a local data centre. */
+function rotateInRegion(context: ClientStepContext): ReplicaId {
+  const { state, config } = context;
+  const near = findQuorumRegion(config.cluster, state.home)?.replicas;
+  let target = rotate(context);
+  for (let left = state.known.length; left > 1 && near?.includes(target) === false; left -= 1) target = rotate(context);
+  return target;
 }
 
 /** Each request has a random stream of its own, so a client's state needs none. */
@@ -21,7 +31,7 @@ function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
 export function chooseFirstTarget(context: ClientStepContext, ask: ClientRequest): ReplicaId {
   const { state, at, config } = context;
   if (ask.to !== undefined) return ask.to;
-  if (rotatesAllRequests(config)) return rotate(context);
+  if (rotatesAllRequests(config)) return rotateInRegion(context);
   const atLeader = ask.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
   if (atLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
   const { loadBalancing } = config.workload;

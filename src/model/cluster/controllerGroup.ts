@@ -4,7 +4,15 @@
  */
 
 import { deepEqual } from "../../base/equality.ts";
-import { type Address, CONTROLLER, controllerMemberId, isReplica, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import {
+  type Address,
+  CONTROLLER,
+  clientIds,
+  controllerMemberId,
+  isReplica,
+  type ReplicaId,
+  replicaIds,
+} from "../../base/ids.ts";
 import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
 import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
@@ -144,7 +152,10 @@ function listCandidates(group: ControllerGroup, machines: Machines): readonly Ad
   const needed = countVotesToElect(group.members.length);
   const able = voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
   if (able.length > 0 || countNeededMembers(group.config, group.members.length) === needed) return able;
-  return voting.toSorted((a, b) => b - a).slice(0, 1);
+  // It is a client's failed write that makes a real node give up its peer.
+  const countClients = (one: Address): number =>
+    clientIds(machines.config.workload.clients).filter((client) => reachesMember(machines, client, one)).length;
+  return voting.toSorted((a, b) => countClients(b) - countClients(a) || b - a).slice(0, 1);
 }
 
 function openVacancy(group: ControllerGroup, now: Micros): Vacancy {

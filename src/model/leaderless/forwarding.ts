@@ -10,8 +10,8 @@ import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quor
 import type { LeaderlessState } from "./state.ts";
 import type { StepContext } from "./stepContext.ts";
 
-/** A peer's last replies can arrive after its shutdown notice, and must not bring it back. */
-const MIN_CONVICTION = millis(500);
+/** A peer's last replies can arrive this long after its shutdown notice, and must not bring it back. */
+const SHUTDOWN_GRACE_TIME = millis(500);
 
 /** Call this with each request to `peer`. */
 export function expectReply({ state, at }: StepContext, peer: ReplicaId): void {
@@ -19,10 +19,11 @@ export function expectReply({ state, at }: StepContext, peer: ReplicaId): void {
   if (patience && !state.convictAt.has(peer)) state.convictAt.set(peer, after(at, patience));
 }
 
-/** Call this with each message from `peer`. */
-export function hearPeer({ state, at }: StepContext, peer: ReplicaId): void {
+/** Call this with each message from `peer`. A peer that counts as down must first answer a search again. */
+export function hearPeer({ state, at }: StepContext, peer: ReplicaId, isSearchReply: boolean): void {
   const convictAt = state.convictAt.get(peer);
-  if (convictAt !== undefined && (at < convictAt || at >= convictAt + MIN_CONVICTION)) state.convictAt.delete(peer);
+  if (convictAt !== undefined && (at < convictAt || (isSearchReply && at >= convictAt + SHUTDOWN_GRACE_TIME)))
+    state.convictAt.delete(peer);
 }
 
 /** A restarted replica believes a peer alive only once it has heard from that peer. */
@@ -30,12 +31,17 @@ export function convictAllPeers(state: LeaderlessState, at: Micros): void {
   for (const peer of otherReplicas(state)) state.convictAt.set(peer, at);
 }
 
-/** The one replica that is to answer a search. Undefined if the coordinator asks all of them. */
-export function chooseForwardTarget({ state, at }: StepContext): ReplicaId | undefined {
+export function isConvicted({ state, at }: StepContext, peer: ReplicaId): boolean {
+  return at >= (state.convictAt.get(peer) ?? NEVER);
+}
+
+/** The one replica that is to answer a search. Undefined if the coordinator asks all replicas. */
+export function chooseForwardTarget(context: StepContext): ReplicaId | undefined {
+  const { state } = context;
   if (!forwardsSearches(state.config)) return undefined;
   const replicas = readReplicas(state.config);
   const alive = countedAmong(state, replicas, replicas).filter(
-    (id) => at < (state.convictAt.get(id) ?? NEVER) && hasReadQuorum(state, replicas, [id]),
+    (id) => !isConvicted(context, id) && hasReadQuorum(state, replicas, [id]),
   );
   return alive.length === 0 ? undefined : alive[nextBelow(state.rng, alive.length)];
 }

@@ -3,7 +3,7 @@
  * Hints do not count towards W.
  */
 import type { ReplicaId } from "../../base/ids.ts";
-import { after, earlier, later, micros, NEVER, ZERO } from "../../base/units.ts";
+import { after, earlier, later, micros, millis, NEVER, ZERO } from "../../base/units.ts";
 import { leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import {
   COORDINATION_TIMEOUT,
@@ -16,6 +16,9 @@ import { ownDuration } from "../replica/state.ts";
 import { writeReplicas } from "./quorums.ts";
 import type { LeaderlessState } from "./state.ts";
 import { changeHints, report, type StepContext, send } from "./stepContext.ts";
+
+/** Shorter rounds would flood a run with events. */
+const MIN_HINT_INTERVAL = millis(10);
 
 /**
  * The next id for an operation or a hint. Ids start at the replica's start time, so that they keep increasing across
@@ -56,14 +59,15 @@ export function replayHints(context: StepContext, from: ReplicaId, keptBy = NEVE
 
 /**
  * With `hintInterval`, hints leave only in rounds. As in Cassandra, one round closes their file and the next sends it.
- * Peers see a real node for about one round before it serves, so the hints from before a restart count as closed.
+ * Peers see a real node for about one round before it accepts clients. A simulated restart merges those two moments,
+ * so the hints from before it count as closed.
  */
 export function runHintRound(context: StepContext): void {
   const { state, at } = context;
-  const interval = ownDuration(state, leaderlessConfigOf(state.config).hintInterval ?? ZERO);
+  const interval = ownDuration(state, later(MIN_HINT_INTERVAL, leaderlessConfigOf(state.config).hintInterval ?? ZERO));
   state.hintRoundAt = after(at, interval);
   for (const to of new Set(state.hints.map((hint) => hint.to))) {
-    const life = state.peerLives.get(to) ?? ZERO;
+    const life = state.peerStartTimes.get(to) ?? ZERO;
     replayHints(context, to, later(micros(at - interval), life === ZERO ? ZERO : after(life, COORDINATION_TIMEOUT)));
   }
 }

@@ -25,7 +25,7 @@ export function handleStoreVersions(
   if (clockSince !== undefined && versions.some((version) => isExpiredTombstone(context, version))) return;
   const { config, life } = context.state;
   const stored = { kind: "stored", operation, reason } as const;
-  send(context, from, config.leaderless?.hintInterval ? { ...stored, life } : stored);
+  send(context, from, config.leaderless?.hintInterval ? { ...stored, startedAt: life } : stored);
 }
 
 /** Tells a coordinator this replica's versions of some items, with the contents of those that it does not know yet. */

@@ -14,7 +14,7 @@ import type { RequestId, Snapshot } from "../protocol/replication/log.ts";
 import { createItemStore } from "../replica/itemStore.ts";
 import { findNearest } from "../vector/exactSearch.ts";
 import { mergeVersion } from "./conflictResolution.ts";
-import { chooseForwardTarget, expectReply } from "./forwarding.ts";
+import { chooseForwardTarget, expectReply, isConvicted } from "./forwarding.ts";
 import { nextOperationNumber } from "./hintedHandoff.ts";
 import { countedAmong, hasReadQuorum, otherReplicas, readReplicas } from "./quorums.ts";
 import { createReadAnswer } from "./reads.ts";
@@ -55,12 +55,13 @@ function startSearchRound(context: StepContext, search: OpenSearch): void {
   const { state } = context;
   const { query, depth: k, operation, forwardedTo } = search;
   state.open.set(operation, search);
-  for (const other of otherReplicas(state, forwardedTo === undefined ? search.asked : [forwardedTo])) {
+  for (const other of otherReplicas(state, search.asked)) {
+    // A peer that counts as down gets the search too. Its answer shows only that it is back.
+    if (forwardedTo !== undefined && other !== forwardedTo && !isConvicted(context, other)) continue;
     send(context, other, { kind: "askNearest", operation, query, k });
     expectReply(context, other);
   }
-  if ((forwardedTo ?? state.id) === state.id)
-    handleNearestReply(context, search, state.id, searchLocally(context, query, k));
+  handleNearestReply(context, search, state.id, searchLocally(context, query, k));
 }
 
 /** Sorts found items: the nearest first, equal scores by id, and of one item the newest version first. */
@@ -93,7 +94,7 @@ export function handleNearestReply(
 ): void {
   const { state } = context;
   if (search.confirming !== undefined || countedAmong(state, search.asked, [from]).length === 0) return;
-  if (search.lists.some((list) => list.from === from)) return;
+  if ((search.forwardedTo ?? from) !== from || search.lists.some((list) => list.from === from)) return;
   search.lists.push({ from, neighbours });
   if (
     !hasReadQuorum(

@@ -71,7 +71,7 @@ export interface OpenSearch extends QuorumQuery {
   readonly kind: "search";
   readonly query: Embedding;
   readonly k: number;
-  /** With `forwardSearchesFor`: the only replica that gets the search. */
+  /** With `forwardSearchesFor`: the only replica whose answer counts. */
   readonly forwardedTo: ReplicaId | undefined;
   /** Number of nearest items that each replica is asked for. */
   depth: number;
@@ -108,7 +108,7 @@ export interface LeaderlessState extends MachineState, VersionStore {
   /** With `hintInterval`: when the replica next sends its hints. Otherwise `NEVER`. */
   hintRoundAt: Micros;
   /** With `hintInterval`: when each peer's process began, as far as this replica has heard. */
-  readonly peerLives: Map<ReplicaId, Micros>;
+  readonly peerStartTimes: Map<ReplicaId, Micros>;
   /** With `forwardSearchesFor`: the peers that owe a reply, and the time from which each counts as down. */
   readonly convictAt: Map<ReplicaId, Micros>;
   /** Deduplicates writes: the request ids seen since the last start, with their clients' deadlines, oldest first. */
@@ -173,7 +173,7 @@ export function createLeaderlessReplica(
     hints: peerDisk?.hints ?? [],
     handing: new Map(),
     hintRoundAt: firstHintRoundAt({ rng }, config, at),
-    peerLives: new Map(),
+    peerStartTimes: new Map(),
     convictAt: new Map(),
     heard: new Map(),
     writes: 0,

@@ -87,7 +87,7 @@ function isLeaderlessMessage(message: Message): message is LeaderlessMessage {
 }
 
 function handleReplicaMessage(context: StepContext, from: ReplicaId, message: LeaderlessMessage): void {
-  hearPeer(context, from);
+  hearPeer(context, from, message.kind === "heldNearest");
   // An acknowledgement of hints must not trigger another delivery of those hints.
   const isHintAck = message.kind === "stored" && message.reason === "letter";
   if (!isHintAck && context.state.hintRoundAt === NEVER) replayHints(context, from);
@@ -96,7 +96,7 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
       handleStoreVersions(context, from, message);
       break;
     case "stored":
-      if (message.life !== undefined) context.state.peerLives.set(from, message.life);
+      if (message.startedAt !== undefined) context.state.peerStartTimes.set(from, message.startedAt);
       if (message.reason === "letter") handleHintsAcknowledged(context, from, message.operation);
       else handleStored(context, from, message.operation);
       break;

@@ -16,7 +16,8 @@ export interface DeferredEffects {
 /** The part of a replica's state that its machine needs: work, waiting inputs, and syncs of the disk. */
 export interface MachineState {
   readonly id: ReplicaId;
-  readonly config: SearchCosts & Pick<ClusterConfig, "processingCost" | "diskSync" | "queueTimeout" | "queueOrder">;
+  readonly config: SearchCosts &
+    Pick<ClusterConfig, "processingCost" | "diskSync" | "queueTimeout" | "queueOrder" | "leaderless">;
   conditions: FaultConditions;
   /** When the last pause ended. */
   resumedAt?: Micros;

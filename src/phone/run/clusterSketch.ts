@@ -16,7 +16,7 @@ function describeRole(
 ): string {
   if (!alive) return "down";
   if (metadata?.group.leader === id) return "metadata leader";
-  if (conditions.lacksMetadata && !conditions.paused) return "refuses writes";
+  if (conditions.lacksMetadata && !conditions.paused) return conditions.isStarting ? "starting" : "refuses writes";
   if (controller !== undefined && role === "follower")
     return getInSyncStatus(id, controller.assignment, config.cluster);
   return role === "peer" ? "replica" : role === "preCandidate" ? "candidate" : role;

@@ -5,7 +5,7 @@ import { act, ISOLATE_LEADER, runWithController, STALE_SURVIVOR } from "./contro
 const workload = { dataset: "colours", writesPerSecond: 20, searchesPerSecond: 60, loadBalancing: "roundRobin" };
 const FREEZE = [act(1, "pause", "r2", { for: "2s" })];
 
-function play(actions: readonly object[], controller: object, cluster?: object) {
+function play(actions: readonly object[], controller: object, cluster: object = {}) {
   const run = runWithController(actions, { controller, cluster, workload: { ...workload, maxInFlight: 200 } });
   const answers = (replica: number, from: number, to: number) =>
     run
@@ -23,6 +23,11 @@ describe("rejoinTime", () => {
     expect(run.countPositions(2, 3.2, 4)).toBe(1);
     expect(run.controller.assignment.inSync).toEqual([1, 2]);
     expect(play(FREEZE, {}).countPositions(2, 3.2, 4)).toBeGreaterThan(5);
+  });
+
+  it("starts again after another silence", () => {
+    const actions = [act(1, "pause", "r2", { for: "1s" }), act(2.3, "pause", "r2", { for: "2s" })];
+    expect(play(actions, { rejoinTime: "1s" }).upAt).toBeCloseTo(5.3, 0);
   });
 
   it("does not delay a new process", () => {
@@ -63,6 +68,12 @@ describe("a controller of two members", () => {
     const run = play([act(1, "crash", "r1", { for: "2s" })], { ...TWO, survivorDecides: true, trustsOwnCopy: true });
     expect(run.countPositions(1, 3.2, 4)).toBe(1);
     expect(run.controller.assignment.inSync).toEqual([1, 2]);
+  });
+
+  it("does not let an isolated follower depose the leader that the clients reach", () => {
+    const run = play([act(1, "partition", "", { groups: [["r2"]] })], { ...TWO, survivorDecides: true });
+    expect(run.eventsOf("leaderAppointed")).toEqual([]);
+    expect(run.acknowledgedBetween(4, 6)).toBeGreaterThan(0);
   });
 
   it.each(["r1", "r2"])("appoints only one leader in a partition, if %s led the members", (firstMember) => {

@@ -293,7 +293,7 @@ describe("other losses", () => {
       expect(paragraph).toMatch(
         /^r4 does not have the latest write of \w+, because the replicated write from r\d to r4 was lost/,
       );
-      expect(paragraph).toMatch(/r\d holds it as a hint until r4 is reachable again\.$/);
+      expect(paragraph).toMatch(/r\d holds it as a hint until it is delivered to r4\.$/);
     }
     expect(told.length).toBeGreaterThan(0);
   });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { toSeconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
+import { partsOfRequest } from "../../../src/model/protocol/replication/log.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { act } from "../controller/controllerRuns.ts";
 
@@ -19,7 +20,7 @@ function play(leaderless: object, actions: readonly object[], cluster: object = 
       .map(({ at, fact }) => ({ ...fact, second: toSeconds(at) }))
       .filter((one) => one.kind === kind && one.second >= from && one.second < to);
   const listAnswerers = (from: number, to: number) =>
-    [...new Set(list("answered", from, to).map((one) => "by" in one && one.by))].sort();
+    [...new Set(list("answered", from, to).map((one) => ("by" in one ? Number(one.by) : 0)))].sort();
   return { list, listAnswerers };
 }
 
@@ -92,6 +93,28 @@ describe("a forwarded search", () => {
     const { list } = play(FORWARDS, [act(1.04, "restartAll")]);
     expect(list("orderEnded")).toHaveLength(1);
     expect(list("unanswered")).toEqual([]);
+  });
+
+  it("reaches a restarted replica again although nobody writes", () => {
+    const actions = [act(0.5, "setRates", "", { writesPerSecond: 0 }), act(1, "restartAll"), act(8, "pause", "r1")];
+    const { list } = play(FORWARDS, actions);
+    expect(
+      new Set(list("unanswered").map((one) => "requestId" in one && partsOfRequest(one.requestId).client)).size,
+    ).toBe(3);
+  });
+
+  it("stays in its region, like a rotating client", () => {
+    const regions = [
+      { name: "a", replicas: ["r1", "r2"] },
+      { name: "b", replicas: ["r3", "r4"] },
+    ];
+    const cut = act(1, "partition", "", { groups: [["a"], ["b"]] });
+    const { list } = play({ ...FORWARDS, rotatingClients: true, quorumOf: "region" }, [cut], {
+      replicas: 4,
+      writeQuorum: 2,
+      regions,
+    });
+    expect([...list("unanswered"), ...list("writeUnknown")]).toEqual([]);
   });
 
   it("goes to every replica if it needs two", () => {

@@ -184,7 +184,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "Real runs of Cassandra vary more than the tolerance",
     explanation:
-      "The phase of two timers decides when the hints arrive, and a coordinator's choice of replica decides whether a probe sees the stale node, or waits for the dead one. After a kill, the nodes agreed again after 1 to 18 s in four runs. The rig's nodes also start together, so their timers are closer than the simulated ones.",
+      "The phase of two timers decides when the hints arrive, and a coordinator's choice of replica decides whether a probe sees the stale node, or waits for the dead one. After a kill, the nodes agreed again after 1 to 18 s in four runs, as far as the probes could see. The logs of two show a write that never arrived, so the drill says that the replicas may never agree. The rig's nodes also start together, so their timers are closer than the simulated ones.",
     searches: [
       "cassandra-defaults: leader-crash",
       "cassandra-defaults: leader-restart",
@@ -212,6 +212,24 @@ export const FITTED_CELLS: readonly ExplainedCells[] = [
     explanation:
       "The predicted pause after a crash was ten times too long, and held only because it was just below 1 s. The preset's `promotionTime` and `electionTime` now come from the rig's runs, so today's result counts as calibration.",
     writes: ["opensearch-other-timeouts: leader-crash"],
+  },
+  {
+    title: "An isolated node that lacks a shard gives no answers",
+    explanation:
+      "The prediction counted its stale replicas as wrong answers, but its real searches failed until the partition healed. The probes now do the same, so today's result counts as calibration.",
+    searches: [
+      "qdrant-shards: leader-isolated, does not lead the controller",
+      "qdrant-shards: leader-isolated, leads the controller",
+    ],
+  },
+  {
+    title: "A Weaviate node cannot finish starting without a Raft leader",
+    explanation:
+      "The prediction let it serve at once. The preset now has `neededToStart`, so today's result counts as calibration.",
+    searches: [
+      "weaviate-two-nodes: leader-crash, does not lead the controller",
+      "weaviate-two-nodes: leader-crash, leads the controller",
+    ],
   },
   {
     title: "Three copies agree again after two crashes",

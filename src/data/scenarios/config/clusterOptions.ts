@@ -131,7 +131,7 @@ export const leaderlessShape = {
   hintInterval: durationOption(LIMITS.delay, {
     neutral: "0s",
     about:
-      "Each replica sends its hints in rounds that are this far apart. A hint leaves in its second round, or in its first if its replica has restarted, and a rolling restart does not wait for it. Zero means as soon as it hears from their replica.",
+      "Each replica sends its hints in rounds that are this far apart, but at least 10 ms. A hint leaves in its second round, or in its first if its replica has restarted, and a rolling restart does not wait for it. Zero means as soon as it hears from their replica.",
   }),
   dropsLateWrites: option(flag, {
     neutral: false,
@@ -141,12 +141,12 @@ export const leaderlessShape = {
   forwardSearchesFor: durationOption(LIMITS.delay, {
     neutral: "0s",
     about:
-      "With R = 1, a coordinator passes each search to one random replica, which may be itself. It keeps choosing a silent replica for this long, unless a rolling restart stopped that replica. Zero means that it asks all replicas.",
+      "With R = 1, a coordinator passes each search to one random replica that counts towards R, which may be itself. It keeps choosing a silent replica for this long, unless a rolling restart stopped that replica. Zero means that it asks all replicas.",
   }),
   rotatingClients: option(flag, {
     neutral: false,
     about:
-      "A client sends its requests to each replica in turn, and skips only those that refuse connections. It has no effect with shards.",
+      "A client sends its requests to each replica in turn, or with regional quorums to those of its region, and skips only those that refuse connections. It has no effect with shards.",
   }),
 } satisfies Record<keyof LeaderlessConfig, OptionField>;
 

@@ -211,7 +211,7 @@ export const controllerShape = {
   rejoinTime: durationOption(LIMITS.delay, {
     neutral: "0s",
     about:
-      "A replica that was declared down for its silence gets neither news nor entries until this long after its return, and answers from its old state. A restart of the replica or an election among the members skips this wait.",
+      "A replica that was declared down for its silence gets neither news nor entries until this long after its return, and answers from its old state. A restart of the replica or an election among the members skips this wait, but the replica always needs the controller to return.",
   }),
   trustsOwnCopy: option(flag, {
     neutral: false,
@@ -225,7 +225,7 @@ export const controllerShape = {
   survivorDecides: option(flag, {
     neutral: false,
     about:
-      "If the controller has exactly two members, one decides without the other, and `rejoinTime` applies to every replica that returns. If they are separated, the member on the higher machine decides.",
+      "If the controller has exactly two members, one decides without the other, and `rejoinTime` applies to every replica that returns. If they are separated, the member that more clients reach decides, or else the one on the higher machine.",
   }),
 } satisfies OptionsFor<ControllerConfig>;
 

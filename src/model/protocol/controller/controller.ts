@@ -44,7 +44,7 @@ export interface ControllerConfig {
   readonly electionTime?: Micros | undefined;
   /** A majority of members that have restarted elects without waiting for `leaderTimeout`. */
   readonly electsOnStart?: boolean | undefined;
-  /** Of two members, one needs no majority. If both run but are separated, the one on the higher machine decides. */
+  /** Of two members, one needs no majority. If both run but are separated, the one that more clients reach decides. */
   readonly survivorDecides?: boolean | undefined;
   /** A newly elected member counts a replica's silence from its last ping, instead of from the election. */
   readonly keepsTimers?: boolean | undefined;

@@ -109,7 +109,7 @@ interface VersionsStored {
   readonly operation: number;
   readonly reason: SendReason;
   /** With `hintInterval`: when the sender's process began. */
-  readonly life?: Micros;
+  readonly startedAt?: Micros;
 }
 
 /** Asks a replica for its versions of some items, with their contents if newer than the versions in `known`. */

@@ -64,7 +64,7 @@ export const CONTROLLER_MESSAGES: MessageKinds<ControllerMessage["kind"]> = {
     rule: (_, { cluster }) => [
       hasLeader(cluster)
         ? "The controller declares a replica down as soon as its connection closes, unless it has heard of a restart."
-        : "A replica forwards no more searches to a peer that has announced its shutdown, until it hears from that peer again.",
+        : "A replica forwards no more searches to a peer that has announced its shutdown, until that peer answers again.",
       cluster.controller?.lease !== undefined && "For a leader, it waits out the lease instead.",
     ],
   },

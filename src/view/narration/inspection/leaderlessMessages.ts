@@ -1,5 +1,5 @@
 /** The messages between leaderless replicas. The rules restate `model/leaderless`. */
-import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { forwardsSearches, leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { LeaderlessMessage, ReadRepair, SendReason } from "../../../model/protocol/leaderless/leaderless.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
 import { formatPosition, formatRecord, VERSION_COLUMNS } from "./recordText.ts";
@@ -93,7 +93,9 @@ export const LEADERLESS_MESSAGES: MessageKinds<LeaderlessMessage["kind"]> = {
     label: () => "my results",
     fields: ({ operation }, context) => [["operation", operation], ...compareFirstItem(context)],
     rule: (_, { cluster }) => [
-      "The coordinator merges the results of a read quorum (R).",
+      forwardsSearches(cluster)
+        ? "The coordinator uses the results of the one replica that it chose. Any other reply shows that its sender is back."
+        : "The coordinator merges the results of a read quorum (R).",
       leaderlessConfigOf(cluster).confirmNeighbours && "It then checks that their versions are current.",
     ],
     carries: ["Results", VERSION_COLUMNS],

@@ -13,7 +13,7 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
     case "pending":
       return `${shownName(clientId)} is waiting for an answer.`;
     case "unanswered":
-      return `${shownName(clientId)} timed out without an answer.`;
+      return `${shownName(clientId)} got no answer.`;
     case "skipped":
       return `${shownName(clientId)} skipped the search: it has too many pending requests.`;
     case "answered":
@@ -76,8 +76,9 @@ function describeLeaderlessSearch({ sentTo, answeredBy, clientId, wanted }: User
   if (first === undefined) return "";
   const asked = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
   if (answeredBy === undefined) return `${asked}.`;
-  const merged = wanted === 1 ? "took the first answer" : `merged the first ${wanted} answers`;
-  return `${asked}. ${shownName(answeredBy)} asked all replicas, itself included, and ${merged}.`;
+  if (!sentTo.includes(answeredBy)) return `${asked}, which forwarded the search to ${shownName(answeredBy)}.`;
+  if (wanted === 1) return `${asked}. ${shownName(answeredBy)} needed only one replica’s answer.`;
+  return `${asked}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${wanted} answers.`;
 }
 
 const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {

@@ -8,7 +8,11 @@ import {
   kindOfCluster,
   type ReadPolicy,
 } from "../../../model/protocol/config/config.ts";
-import { mayWaitForRefresh, onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
+import {
+  forwardsSearches,
+  mayWaitForRefresh,
+  onlyLeaderAnswers,
+} from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ClientFrame, ReadFacts, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
@@ -41,7 +45,10 @@ interface ReadPredictor {
 const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
   led: { words: (cluster) => `Read policy: ${describePolicy(cluster)}.`, answer: predictByPolicy },
   leaderless: {
-    words: () => "All replicas are asked. The first R replies are merged, keeping each item’s latest version.",
+    words: (cluster) =>
+      forwardsSearches(cluster)
+        ? "The coordinator forwards a search to one random replica, which may be itself."
+        : "All replicas are asked. The first R replies are merged, keeping each item’s latest version.",
     answer: (facts, client) => predictQuorumRead(facts, client, predictLeaderlessMerge),
   },
 };
@@ -217,10 +224,16 @@ function pickMostUpToDate({ config }: ReadFacts, took: Responders, answering: nu
 }
 
 /** The answer without a leader: the newest version of each item in the first R answers. */
-function predictLeaderlessMerge(_: ReadFacts, took: Responders): ReadPrediction {
+function predictLeaderlessMerge(facts: ReadFacts, took: Responders): ReadPrediction {
   const readQuorum = took.length;
   const [{ replicaId }] = took;
   const name = shownName(replicaId);
+  if (forwardsSearches(facts.config.cluster))
+    return {
+      replicaId,
+      reason: `This is ${name}’s data, but a random replica answers a sent search.`,
+      waits: "perhaps",
+    };
   const reason =
     readQuorum === 1
       ? `${name} answers by itself: one answer is enough.`

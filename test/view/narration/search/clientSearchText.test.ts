@@ -68,7 +68,7 @@ describe("describing a client's search", () => {
 
   it("reports an incomplete quorum", () => {
     const search = anAskedSearch({ ...quorum, outcome: "unanswered", answeredBy: undefined, parts: parts.slice(0, 1) });
-    expect(describeSearchOutcome(search)).toBe("c1 timed out without an answer.");
+    expect(describeSearchOutcome(search)).toBe("c1 got no answer.");
     expect(describeSearchRouting(search)).toBe("r1 asked all replicas and needed 2 replies, but only r1 replied.");
     expect(describeSearchQuality(search)).toBe("");
   });

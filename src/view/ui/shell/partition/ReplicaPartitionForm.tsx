@@ -192,7 +192,9 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
         <summary className="target">Choose each side</summary>
         <p className="quiet small">
           No messages pass between sides until you heal the network.
-          {controller?.group ? " The controller works only where a majority of its members is." : ""}
+          {controller?.group && 2 * controller.group.needed > controller.group.members.length
+            ? " The controller works only where a majority of its members is."
+            : ""}
         </p>
         <div className="scrolls relative">
           <SideTable members={members} sides={sides} onChange={choose} />

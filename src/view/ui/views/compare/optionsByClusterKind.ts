@@ -73,7 +73,7 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
         sets: { readQuorum },
       })),
     notes: [
-      "Without a leader, a write is lost when no disk holds it or a version that supersedes it. A replica’s lag is how long it has been missing a version, and its queue is the number of items it is missing. A client whose nearest replica is down writes through another, but occasionally retries its own. Such a write has an unknown outcome, even though other replicas could have accepted it.",
+      "Without a leader, a write is lost when no disk holds it or a version that supersedes it. A replica’s lag is how long it has been missing a version, and its queue is the number of items it is missing. A client avoids a replica that is down, but occasionally tries it again. Such a write has an unknown outcome, even though other replicas could have accepted it.",
     ],
     others: "The leader-based modes are separate clusters, simulated from the start. ",
     struck: "one replica",

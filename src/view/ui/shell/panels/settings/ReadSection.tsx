@@ -17,7 +17,7 @@ import { SettingsSection } from "./SettingsSection.tsx";
 const policies: readonly ReadPolicy[] = ["any", "session", "monotonic", "bounded", "leader", "linearizable", "quorum"];
 
 const costs: Record<ReadPolicy, string> = {
-  any: "The nearest replica answers immediately, but its data may be stale.",
+  any: "Any replica answers immediately, but its data may be stale.",
   session: "You always see your own writes. If the replica does not have them yet, the read waits.",
   monotonic:
     "A replica that is behind what you have already read makes the read wait. Data may be stale, but goes back only if the cluster loses writes.",

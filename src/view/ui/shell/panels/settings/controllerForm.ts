@@ -81,7 +81,7 @@ export const CONTROLLER_FIELDS: Readonly<Record<NumericOption, ControllerField>>
 
 export const PLACEMENT_FIELD = {
   label: "Location of controller",
-  note: "On the data machines, the controller works only while a majority of its members is up and connected.",
+  note: "On the data machines, the controller normally works only while a majority of its members is up and connected.",
 };
 
 export const DISCONNECT_FIELD = {
