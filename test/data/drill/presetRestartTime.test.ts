@@ -6,11 +6,12 @@ import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfi
 
 it.each([
   [{ preset: "opensearch" }, 5, 5],
-  [{ preset: "weaviate" }, 3, 1],
+  [{ preset: "weaviate" }, 3, 3],
+  [{ preset: "cassandra" }, 20, 20],
   [{ preset: "opensearch", restartTime: "1s" }, 1, 1],
   [{ preset: "opensearch", restartTime: "2min" }, 120, 16],
   [{ preset: "redis-sentinel" }, 1, 1],
-] as const)("drills %j with restarts of %i s, and of %i s before any timeout", (cluster, restart, quickRestart) => {
+] as const)("drills %j with restarts of %i s, and of %i s for a quick one", (cluster, restart, quickRestart) => {
   const { tested, quickRestartTime } = planColumn({ name: "Ours", setup: { cluster } });
   expect(restartTimeOf(configOfSetup(tested).cluster)).toBe(seconds(restart));
   expect(quickRestartTime).toBe(seconds(quickRestart));

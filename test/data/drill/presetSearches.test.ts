@@ -31,7 +31,9 @@ describe("a frozen node", () => {
 });
 
 it("an emptied Cassandra node answers only once it has streamed from another node", () => {
-  const setup: ClusterSetup = { cluster: { preset: "cassandra" }, workload: { searchesPerSecond: 6 } };
+  // Forwarded searches would also wait for the dead nodes.
+  const cluster = { preset: "cassandra", leaderless: { forwardSearchesFor: "0s" } } as const;
+  const setup: ClusterSetup = { cluster, workload: { searchesPerSecond: 6 } };
   const actions: ActionFile[] = [
     { at: "1ms", do: "crash", replica: "r3", silent: false },
     { at: "1ms", do: "crash", replica: "r2", silent: false, for: "4s" },
@@ -50,7 +52,8 @@ describe("a column", () => {
     [{ cluster: { preset: "redis-sentinel" } }, /go to the leader\./],
     [{ cluster: { preset: "redis-sentinel", settings: { role: "slave" } } }, /go to the nearest replica/],
     [{ cluster: { preset: "etcd", settings: { consistency: "s" } } }, /go to the nearest replica/],
-    [{ cluster: { preset: "opensearch" } }, /each replica in turn, unless it was declared down.*up to 3 times/],
+    [{ cluster: { preset: "opensearch" } }, /a random replica, unless it was declared down.*up to 3 times/],
+    [{ cluster: { preset: "cassandra" } }, /each replica in turn\. That replica forwards each to a random replica/],
     [{ cluster: { preset: "opensearch" }, shards: {} }, /least busy replica of each shard.*not retried/],
     [{ cluster: { preset: "opensearch", settings: { preference: "_primary" } } }, /go to the leader\./],
     [{ cluster: { mode: "leaderless" } }, /An answer needs 2 replicas\. .*no hedging/],

@@ -101,9 +101,9 @@ describe("a warning about searches", () => {
   // Only with two replicas does a crash leave too few for a write, which is the obstacle that the warning needs.
   it.each([
     ["leader-crash", 2, ["searchRecovery", "rightAnswers"]],
-    ["leader-crash", 3, ["searchRecovery", "agreement"]],
+    ["leader-crash", 3, falsePromises],
     ["none", 3, falsePromises],
-    ["follower-pause", 3, ["searchRecovery", "agreement"]],
+    ["leader-isolated", 3, ["searchRecovery", "agreement"]],
   ] as const)("in %s of %i Qdrant replicas leaves %j unexcused", (failure, replicas, expected) => {
     const setup = { cluster: { preset: "qdrant", replicas, settings: { write_consistency_factor: 2 } } } as const;
     const recording = { name: "Qdrant", setup, servers: { Qdrant: "1.18.3" } };
