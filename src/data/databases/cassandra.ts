@@ -113,7 +113,7 @@ export const CASSANDRA: Database = {
         "A real coordinator stays with one replica for seconds or minutes, so real runs vary more than the seeds. A simulated one draws a replica for each search.",
         "The real driver stays in its local data centre. Simulated clients do so only at LOCAL_ONE and LOCAL_QUORUM, because zones may also be racks.",
         "The real driver repeats an idempotent request on another node after a timeout, and sends fewer prepared writes to a frozen node. With shards, simulated clients avoid a silent node after one timeout.",
-        "A killed node can lose 10 s of hints, and a simulated one only 0.5 s.",
+        "A killed node can lose 10 s of hints, and a simulated one only 1.5 s.",
         "A simulated replica keeps at most 10,000 hints, each for three hours. Cassandra instead stops adding hints for a node that has been down for that long.",
         "Real writes are acknowledged up to 10 s before they are on disk.",
       ],

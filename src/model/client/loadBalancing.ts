@@ -7,18 +7,19 @@ import { knownVoters, nextReplica, pickResponsiveReplica, rotatesAllRequests } f
 import { type ClientRequest, readTarget } from "./state.ts";
 import type { ClientStepContext } from "./stepContext.ts";
 
-function rotate({ state, at }: ClientStepContext): ReplicaId {
-  state.roundRobinTarget = pickResponsiveReplica(state.known, nextReplica(state.known, state.roundRobinTarget), at);
-  return state.roundRobinTarget;
+/** Like a driver with a local data centre, a rotating client with regional quorums stays in its region while it can. */
+export function pickNextReplica({ state, at, config }: ClientStepContext, previous: ReplicaId): ReplicaId {
+  const { known, home } = state;
+  const near = rotatesAllRequests(config) ? findQuorumRegion(config.cluster, home)?.replicas : undefined;
+  let next = pickResponsiveReplica(known, nextReplica(known, previous), at);
+  for (let left = known.length; left > 0 && near?.includes(next) === false; left -= 1)
+    next = pickResponsiveReplica(known, nextReplica(known, next), at);
+  return next;
 }
 
-/** With regional quorums, a client leaves its region only after a refusal, like a driver with a local data centre. */
-function rotateInRegion(context: ClientStepContext): ReplicaId {
-  const { state, config } = context;
-  const near = findQuorumRegion(config.cluster, state.home)?.replicas;
-  let target = rotate(context);
-  for (let left = state.known.length; left > 1 && near?.includes(target) === false; left -= 1) target = rotate(context);
-  return target;
+function rotate(context: ClientStepContext): ReplicaId {
+  context.state.roundRobinTarget = pickNextReplica(context, context.state.roundRobinTarget);
+  return context.state.roundRobinTarget;
 }
 
 /** Each request has a random stream of its own, so a client's state needs none. */
@@ -31,7 +32,7 @@ function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
 export function chooseFirstTarget(context: ClientStepContext, ask: ClientRequest): ReplicaId {
   const { state, at, config } = context;
   if (ask.to !== undefined) return ask.to;
-  if (rotatesAllRequests(config)) return rotateInRegion(context);
+  if (rotatesAllRequests(config)) return rotate(context);
   const atLeader = ask.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
   if (atLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
   const { loadBalancing } = config.workload;

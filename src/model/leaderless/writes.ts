@@ -117,7 +117,7 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
     isAnswered: false,
   };
   state.open.set(operation, open);
-  state.unconfirmed.set(operation, after(at, HINT_AFTER));
+  state.unconfirmed.set(operation, state.config.leaderless?.hintInterval ? deadline : after(at, HINT_AFTER));
   const { refusesWrites } = state.conditions;
   storeVersions(context, [stored], true);
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.

@@ -42,9 +42,9 @@ describe("the drill's clients", () => {
     };
     const { text, worst } = runCell("zone-outage", setup);
     // A returning replica can be stale until its hints arrive, and the cell then adds the lengths of the fault.
-    expect(text).toMatch(/^No outage(; Failure lasts 20 s)?$/);
+    expect(text).toMatch(/^No outage(; Failure lasts 20 s)?; Warning: /);
     expect(worst.isolatedClients.join(" ")).toBe(worst.zone?.replaceAll("r", "c"));
-    expect(runCell("follower-then-leader", setup).text).toMatch(/^3\.\d s; .*both (are down for )?3 s/i);
+    expect(runCell("follower-then-leader", setup).text).toMatch(/^2[01](\.\d)? s; .*both (are down for )?20 s/i);
   });
 
   it("sit in every zone of a sharded cluster whose zones are apart", () => {

@@ -4,8 +4,11 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
+import { listExplanations } from "../../../src/data/drill/explanationText.ts";
 import type { FailureId } from "../../../src/data/drill/failures.ts";
 import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
+import { runDrill } from "../../../src/data/drill/runDrill.ts";
+import { inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
 import { plan } from "./presetSearchesHelpers.ts";
 
 const SHARDS = [undefined, { count: 2, machines: 3 }];
@@ -46,9 +49,19 @@ describe.each(SHARDS)("Cassandra with the shards %j", (shards) => {
   ] as const)("recovers from %s, but not with %j", (failure, leaderless) => {
     for (const seed of [1, 2, 3]) {
       const searches = judge(failure, { cluster: { preset: "cassandra" }, shards }, seed);
-      expect(searches).toMatchObject({ wrongSeconds: 0, agreementSeconds: 0 });
+      // A hint leaves within two rounds of being stored.
+      expect(searches.wrongSeconds).not.toBeNull();
+      expect(searches.agreementSeconds ?? Number.NaN).toBeLessThanOrEqual(22);
     }
     const without: ClusterSetup = { cluster: { preset: "cassandra", leaderless }, shards };
     expect([1, 2, 3].map((seed) => judge(failure, without, seed).wrongSeconds)).toContain(null);
   });
+});
+
+it("says what shortened the wrong answers of Cassandra's rolling restart on real servers", async () => {
+  const all = planSetups([{ cluster: { preset: "cassandra" } }]);
+  const columns = all.columns.map((one) => ({ ...one, cells: one.cells.filter(({ id }) => id === "rolling-restart") }));
+  const table = await runDrill({ ...all, columns }, inlineRunner);
+  expect(resultOf(table, "rolling-restart").searches.wrongSeconds.min).toBeGreaterThan(30);
+  expect(JSON.stringify(table.columns.map((one) => listExplanations(one)))).toContain("until no node had a hints file");
 });

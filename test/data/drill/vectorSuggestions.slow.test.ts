@@ -53,7 +53,7 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     const [best] = (await suggest({ cluster: { preset: "qdrant" }, shards }, "leader-isolated")).texts;
     expect(best?.set).toBe("cluster.replicas=3 write_consistency_factor=2");
     expect(best?.gain).toMatch(/^No writes are lost\./);
-    expect(best?.price).toContain("replicas can differ until you repeat the failed writes");
+    expect(best?.price).toContain("can leave failed writes on the isolated node until you repeat them");
     expect(best?.price).not.toContain("more machine");
   });
 

@@ -43,10 +43,10 @@ function render(table: DrillTable) {
 
 describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (shards) => {
   it.each<[Cluster, FailureId, readonly string[]]>([
-    [qdrant(2, 1), "leader-crash", ["answers"]],
-    [qdrant(2, 1), "follower-then-leader", ["answers", "loss"]],
-    [qdrant(2, 1), "follower-pause", ["answers"]],
-    [qdrant(2, 1), "leader-isolated", ["time", "answers", "agreement", "answers"]],
+    [qdrant(2, 1), "leader-crash", []],
+    [qdrant(2, 1), "follower-then-leader", ["loss"]],
+    [qdrant(2, 1), "follower-pause", []],
+    [qdrant(2, 1), "leader-isolated", ["time", "agreement", "answers"]],
     [qdrant(2, 1), "disk-loss", ["agreement"]],
     [presetNamed("qdrant").cluster, "disk-loss", ["agreement"]],
     [qdrant(1, 1), "disk-loss", ["recovery"]],
@@ -55,12 +55,13 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     [qdrant(2, 2), "controller-down", []],
     [qdrant(2, 2), "leader-pause", ["agreement"]],
     [qdrant(2, 2), "rolling-restart", ["agreement"]],
-    [qdrant(3, 2), "leader-crash", ["answers"]],
-    [qdrant(3, 2), "rolling-restart", ["answers"]],
-    [qdrant(3, 2), "leader-isolated", ["answers", "agreement"]],
-    [qdrant(3, 2), "follower-then-leader", ["answers"]],
+    [qdrant(3, 2), "leader-crash", []],
+    [qdrant(3, 2), "rolling-restart", []],
+    [qdrant(3, 2), "leader-isolated", ["answers"]],
+    [qdrant(3, 3), "leader-isolated", ["agreement"]],
+    [qdrant(3, 2), "follower-then-leader", []],
     [qdrant(3, 3), "follower-then-leader", ["agreement"]],
-    [WEAVIATE, "leader-restart", ["answers", "searches"]],
+    [WEAVIATE, "leader-restart", ["answers"]],
     [WEAVIATE, "leader-isolated", ["answers"]],
     [WEAVIATE, "rolling-restart", []],
   ])("warns %j in %s of %j, and only a disagreement exceeds a limit", async (cluster, failure, errors) => {
@@ -82,7 +83,7 @@ it.each([
 
 it.each<[Cluster, FailureId, string]>([
   [qdrant(2, 2), "leader-crash", "repeat the failed writes"],
-  [qdrant(3, 2), "leader-isolated", "repeat the failed writes"],
+  [qdrant(3, 3), "leader-isolated", "repeat the failed writes"],
   [qdrant(2, 1), "disk-loss", "as pod 0, starts a new cluster"],
 ])("promises %j no agreement after %s in any output", async (setup, failure, reason) => {
   const table = await drillCell({ cluster: setup }, failure);
@@ -112,9 +113,9 @@ it.each([
 });
 
 it.each([
-  [undefined, true],
-  [{ count: 2, machines: 3 }, false],
-])("warns of failed searches after a crash of Weaviate only with two nodes (shards: %j)", (shards, isWarned) => {
-  const column = present(planSetups([{ cluster: { ...WEAVIATE, replicas: 2 }, shards }]).columns[0], "a column");
-  expect(listCellWarnings(column, "leader-crash").some(({ error }) => error === "searches")).toBe(isWarned);
+  [undefined, "startingReplica"],
+  [{ count: 2, machines: 3 }, undefined],
+])("fails searches after a crash of Weaviate only with two nodes (shards: %j)", async (shards, cause) => {
+  const table = await drillCell({ cluster: { ...WEAVIATE, replicas: 2 }, shards }, "leader-crash");
+  expect(resultOf(table, "leader-crash").searches.worst.searches.causes.outage).toBe(cause);
 });

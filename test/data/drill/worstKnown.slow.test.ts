@@ -85,9 +85,9 @@ describe("a recording", () => {
   });
 
   it("adds wrong answers and unsearchable items", async () => {
-    const qdrant = await run(QDRANT, ["leader-pause"]);
-    expect(check(qdrant, { maxWrongAnswers: seconds(1) })).toContain("real searches were wrong for 2 s");
-    expect(check(qdrant, { maxWrongAnswers: seconds(2) })).toBe("");
+    const qdrant = await run(QDRANT, ["leader-restart"]);
+    expect(check(qdrant, { maxWrongAnswers: seconds(0.5) })).toContain("real searches were wrong for 1 s");
+    expect(check(qdrant, { maxWrongAnswers: seconds(1) })).toBe("");
     const weaviate = await run(WEAVIATE, ["leader-crash"]);
     expect(check(weaviate, { maxWrongAnswers: seconds(600) })).toContain("real servers left 1 item unsearchable");
     expect(readHeadline(weaviate)).toContain("Real servers left items unsearchable in 1 failure.");

@@ -86,7 +86,7 @@ describe("a batch with searches", () => {
         "Writes: 2 of 2",
         "Searches: 0 of 2",
         "number of cores",
-        "For leader-isolated, the drill warns: In Qdrant 1.18.3, a node that restarts",
+        "For leader-isolated, the drill warns: In Qdrant 1.18.3, writes that an isolated node",
       ])
         expect(formatComparisons([comparison], format)).toContain(part);
     expect(JSON.parse(formatComparisons([comparison], "json")).clusters[0].cells[0]).toMatchObject({

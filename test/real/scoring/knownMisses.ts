@@ -194,7 +194,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A fault of 10 s is too short for Cassandra's forwarded searches",
     explanation:
-      "More than half of the searches fail for that long, so with some seeds one client's last three do, which counts as an outage until the repair. The drill's own faults last 20 s. After the isolation, the real hints also came about 5 s sooner.",
+      "More than half of the searches fail for that long, so with some seeds one client's last three do, which counts as an outage until the repair. The drill's own faults last 20 s. After the isolation, the real hints also came about 6 s sooner.",
     searches: ["cassandra-defaults: leader-pause", "cassandra-defaults: leader-isolated"],
   },
   {

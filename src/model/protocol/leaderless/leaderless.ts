@@ -63,7 +63,7 @@ export const DEFAULT_LEADERLESS: LeaderlessConfig = {
 
 /** How long a coordinator waits for a quorum. A timed-out write is not rolled back, so its outcome is unknown. */
 export const COORDINATION_TIMEOUT = millis(1_500);
-/** How long a coordinator waits for a replica's confirmation before it stores a hint. */
+/** How long a coordinator waits for a replica's confirmation before it stores a hint. With `hintInterval`, it waits out the write. */
 export const HINT_AFTER = millis(500);
 export const DEFAULT_HINT_WINDOW = seconds(300);
 export const DEFAULT_MAX_HINTS = 1_000;

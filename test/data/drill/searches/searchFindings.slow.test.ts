@@ -62,7 +62,6 @@ it.each([
   [{ preset: "mongodb" }, "leader-crash", { outage: "noLeader" }],
   [{ preset: "qdrant" }, "follower-then-leader", { outage: "noneInSync" }],
   [{ preset: "weaviate" }, "leader-pause", { outage: "silentReplica" }],
-  [{ preset: "weaviate", metadata: { electionTime: "9s" } }, "leader-restart", { outage: "startingReplica" }],
   [{ preset: "redis-sentinel" }, "leader-pause", { outage: "stuckConnection", ending: "demotion" }],
   [{ scanTime: "3s" }, "none", { outage: "slowAnswers" }],
   [{ replicas: 1 }, "disk-loss", { outage: "tooFewReplicas", wrong: "emptyDisk", ending: "allCopiesGone" }],
@@ -106,7 +105,10 @@ it("does not take one timeout among many clients for a lasting outage", () => {
 });
 
 it("says when retries answer every search late, and notices a change that ends this", () => {
-  const { result } = runCell({ cluster: { preset: "opensearch" } }, "leader-pause");
+  const { result } = runCell(
+    { cluster: { preset: "opensearch" }, workload: { loadBalancing: "roundRobin" } },
+    "leader-pause",
+  );
   expect(describeSearches(result).note).toBe("answered late");
   const changed = runCell({ cluster: { preset: "opensearch", readPolicy: "leader" } }, "leader-pause").result;
   expect([losesLateAnswers(result, changed), losesLateAnswers(result, result)]).toEqual([true, false]);

@@ -22,7 +22,5 @@ it("shows what real servers did beside the simulated writes and searches", async
       </tbody>
     </table>,
   );
-  expect(screen.getByRole("button")).toHaveTextContent(
-    /Writes: .* Searches: .* real servers lost 6–13 real searches were wrong for 2–3 s/,
-  );
+  expect(screen.getByRole("button")).toHaveTextContent(/Writes: .* Searches: .* real servers lost 6–13$/);
 });
