@@ -104,7 +104,8 @@ export const restartLeader: FailureScript = (script, options) => {
   script.act({ do: "crash", ...aim, silent: false });
   script.wait(downtime);
   script.act({ do: "restart", ...aim });
-  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later${hasLeader(config.cluster) ? ", before any timeout" : ""}.`;
+  const isInTime = hasLeader(config.cluster) || downtime < config.workload.clientTimeout;
+  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later${isInTime ? ", before any timeout" : ""}.`;
   return { about, repair: [], hazards: ["restart"] };
 };
 
