@@ -146,7 +146,7 @@ export const leaderlessShape = {
   rotatingClients: option(flag, {
     neutral: false,
     about:
-      "A client sends its requests to each replica in turn, or with regional quorums to those of its region, and skips only those that refuse connections. It has no effect with shards.",
+      "A client sends its requests to each replica in turn, but with regional quorums only within its region. It skips only the replicas that refuse connections. It has no effect with shards.",
   }),
 } satisfies Record<keyof LeaderlessConfig, OptionField>;
 
