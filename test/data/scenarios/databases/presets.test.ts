@@ -167,7 +167,7 @@ describe("cluster.preset", () => {
       /^Writes matched real servers in \d+ of \d+ tests used to tune the model\. Searches were not scored$/,
     );
     expect(presetLabel(presetNamed("cassandra"))).toMatch(/tune the model\. Searches matched in \d+ of \d+$/);
-    const { realScore: _, ...unscored } = presetNamed("cassandra");
+    const unscored = { ...presetNamed("cassandra"), realScore: undefined };
     expect(presetLabel(unscored)).toBe("Taken from documentation, and not scored against real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });
