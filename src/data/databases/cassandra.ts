@@ -65,7 +65,7 @@ export const CASSANDRA: Database = {
       "On Cassandra 5.0.9 with three copies at QUORUM, answers were wrong for 63 and 67 s. Waiting after each node until no node had a hints file cut that to 21 and 23 s. Writing at ALL prevented wrong answers, but stopped writes for up to 25 s in each restart.",
   },
   traps: [
-    "A node that returns answers searches before it has its hints, and healthy nodes forward searches to it.",
+    "A returning node answers searches before it has its hints, and healthy nodes forward searches to it.",
     "A vector search at a level above one replica is downgraded to ONE or LOCAL_ONE with a warning, so W + R > N does not apply to it.",
     "CONSISTENCY is a cqlsh command. In a driver, set the level on the statement.",
   ],
@@ -103,7 +103,7 @@ export const CASSANDRA: Database = {
         "A real node stores its pending hints when it shuts down, which drain stands for.",
         "Hints leave every 10 s, as in the source code, and a node that wakes drops the writes that have timed out. Real hints arrived 7 to 18 s after a freeze or a partition.",
         "The Node.js driver rotates over the nodes, and a coordinator reads one replica, which is often not its own. forwardSearchesFor is fitted to version 5.0.9, whose nodes asked a failed replica for up to 13 s, although gossip needed about 19 s to declare it down.",
-        "The restart time ends when the peers see the node, which is about 8 s before it accepts clients, and comes from a loaded machine. The simulation merges those two moments.",
+        "The restart time was measured on a loaded machine, and ends when the peers see the node. A real node accepts clients about 8 s later, whereas a simulated one does so at once.",
       ],
       differences: [
         "An operator schedules real anti-entropy repairs. The preset runs none.",

@@ -176,7 +176,7 @@ export const QDRANT: Database = {
         "failoverAfter and dropFollowerAfter come from the source code: three attempts, each of which waits 1 s and then 2 s for a health check. Real writes on version 1.18.3 stopped for 8 to 10 s.",
         "A node then disables the silent peer by itself, if write_consistency_factor replicas remain. An election does not restart the attempts (keepsTimers).",
         "Every node is a member of the consensus, whose election timeout is at least 2 s. leaderTimeout and electionTime are fitted to version 1.18.3, where a crash of the consensus leader stopped writes for 2.5 to 4.8 s with the default update_rate_limit on two cores.",
-        "A node that returns answers from its old state until the consensus reaches it (trustsOwnCopy). After a freeze or an isolation, that took 2 to 4 s unless the consensus had elected a new leader meanwhile, and rejoinTime is fitted to those runs.",
+        "A returning node answers from its old state until the consensus reaches it (trustsOwnCopy). After a freeze or an isolation, that took 2 to 4 s unless the consensus had elected a new leader meanwhile, and rejoinTime is fitted to those runs.",
         "Of two nodes, the survivor disables the other without the consensus, and goes on writing (survivorDecides).",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],

@@ -94,6 +94,7 @@ function withOmissions(shards: ShardProbes, { sharded: { state } }: ShardedRun):
 /** Without partial answers, a side of a partition that lacks a shard answers no search, however stale its replicas are. */
 function withoutStrandedAnswers(shards: ShardProbes, { sharded: { state } }: ShardedRun): ShardProbes {
   if (state.config.shards.partialAnswers || state.config.shards.nprobe !== undefined) return shards;
+  if (shards.every(({ replicas }) => replicas.every(({ cutOffFrom }) => cutOffFrom.length === 0))) return shards;
   const omitting = listOmittingClients(state);
   const served = clientIds(state.config.workload.clients).filter((client) =>
     shards.every(

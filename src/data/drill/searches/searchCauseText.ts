@@ -73,7 +73,7 @@ const ENDING_REASONS: Readonly<Record<SearchEnding, (config: RunConfig) => Reaso
   demotion: () => ({ clause: "the difference ended when the former leader stepped down" }),
   hints: ({ cluster }) => {
     const { hintInterval } = leaderlessConfigOf(cluster);
-    const rounds = hintInterval ? `, which each sends only every ${toSeconds(hintInterval)} s` : "";
+    const rounds = hintInterval ? `, which are sent only every ${toSeconds(hintInterval)} s` : "";
     return {
       clause: `other replicas then delivered the writes that they had kept as hints${rounds}`,
       options: ["cluster.leaderless.hintedHandoff"],

@@ -211,7 +211,7 @@ function narrateDivergence(context: StoryContext): Story | undefined {
     return {
       sentence: story.sentence,
       reason: `${rounds} A replica answers searches before its hints arrive.`,
-      ...suggestWaiting(context, "When do the replicas agree again?", "Wait for up to two rounds of hints."),
+      ...suggestWaiting(context, "When do the replicas agree again?", "Watch the hints."),
     };
   const reason = describeDelayedRepair(config);
   if (reason === undefined) return story;
