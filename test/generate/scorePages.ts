@@ -9,9 +9,11 @@ import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import {
   type Evidence,
   type EvidenceKind,
+  groupByModel,
   listCalibrated,
   listExplainedIds,
   listPredicted,
+  type ModelPredictions,
   selectSide,
   toScore,
 } from "../real/scoring/evidence.ts";
@@ -45,7 +47,15 @@ function describeMisses(scores: readonly CellScore[]): string {
 }
 
 const NO_MISSES = "The drill agrees in every recorded cell.";
-const SCORE_COLUMNS = ["Requests", "Predictions", "Calibration"];
+
+function listScoreColumns(models: readonly ModelPredictions[]): readonly string[] {
+  return ["Requests", ...models.map(({ name }) => `Predictions of ${name}`), "Calibration"];
+}
+
+/** One count for each model, of its predictions in `evidence`. */
+function countByModel(models: readonly ModelPredictions[], evidence: readonly Evidence[]): readonly string[] {
+  return models.map(({ cells }) => formatCount(listPredicted(cells.filter((cell) => evidence.includes(cell)))));
+}
 
 /** The writes, and then the searches if there are any. */
 function groupBySide(evidence: readonly Evidence[]): readonly (readonly [Side, readonly Evidence[]])[] {
@@ -55,7 +65,7 @@ function groupBySide(evidence: readonly Evidence[]): readonly (readonly [Side, r
 function listTotalRows(evidence: readonly Evidence[]): readonly (readonly string[])[] {
   return groupBySide(evidence).map(([side, cells]) => [
     capitalize(side),
-    formatCount(listPredicted(cells)),
+    ...countByModel(groupByModel(evidence), cells),
     formatCount(listCalibrated(cells.filter(({ kind }) => kind !== "busy"))),
     formatCount(listToday(cells, "busy")),
   ]);
@@ -65,7 +75,10 @@ function renderTotals(evidence: readonly Evidence[]): string {
   const warned = listScored(evidence).filter((score) => score.misses.length === 0 && score.falsePromises.length > 0);
   const misses = groupBySide(evidence).map(([side, cells]) => `${describeMisses(listScored(cells))} for ${side}`);
   return [
-    formatTable([...SCORE_COLUMNS, "Calibration on a busy machine"], listTotalRows(evidence)),
+    formatTable(
+      [...listScoreColumns(groupByModel(evidence)), "Calibration on a busy machine"],
+      listTotalRows(evidence),
+    ),
     `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says. Of the results that agree, ${warned.length} would make a false promise without the warning in their cell.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatCount(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
@@ -111,11 +124,13 @@ function summarizeSearchPredictions(evidence: readonly Evidence[]): string {
 
 function renderPredictionSummary(evidence: readonly Evidence[]): string {
   const summarize = { writes: summarizeWritePredictions, searches: summarizeSearchPredictions };
-  return groupBySide(evidence.filter(({ kind }) => kind === "prediction"))
-    .map(
-      ([side, cells]) =>
-        `${summarize[side](cells)} The model has since been fitted to ${cells.filter(({ isFitted }) => isFitted).length} of the predicted cells.`,
-    )
+  const describeFit = (cells: readonly Evidence[]): string =>
+    `The model has since been fitted to ${cells.filter(({ isFitted }) => isFitted).length || "none"} of these cells.`;
+  return groupByModel(evidence)
+    .flatMap((model) => [
+      `#### ${capitalize(model.name)}`,
+      ...groupBySide(model.cells).map(([side, cells]) => `${summarize[side](cells)} ${describeFit(cells)}`),
+    ])
     .join("\n\n");
 }
 
@@ -154,22 +169,24 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
     "a recording with the default settings",
   );
   const servers = Object.entries(recording.servers).map((server) => server.join(" "));
+  const models = groupByModel(cells);
   const rows = PRESETS.flatMap((preset) => {
     const own = cells.filter((cell) => cell.preset === preset);
     return groupBySide(own).map(([side, some]) => [
       `\`${preset.name}\``,
       capitalize(side),
-      formatCount(listPredicted(some)),
+      ...countByModel(models, some),
       formatCount(listCalibrated(some)),
     ]);
   });
-  const predicted = cells.filter(({ kind }) => kind === "prediction");
   return [
     "## Score against real servers",
     `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method and the origin of the recordings.`,
-    formatTable(["Preset", ...SCORE_COLUMNS], rows),
-    ...(predicted.length > 0 ? ["### Predictions"] : []),
-    ...groupBy(predicted, (cell) => cell.recording.name).map(renderPredictions),
+    formatTable(["Preset", ...listScoreColumns(models)], rows),
+    ...models.flatMap((model) => [
+      `### Predictions of ${model.name}`,
+      ...groupBy(model.cells, (cell) => cell.recording.name).map(renderPredictions),
+    ]),
     ...renderExplained(FITTED_CELLS, cells),
     "### Where the drill is wrong",
     ...(hasMisses(cells) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
@@ -193,9 +210,13 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
 }
 
 function renderHeadline(evidence: readonly Evidence[]): string {
-  const predicted = evidence.filter(({ kind }) => kind === "prediction");
-  const sides = groupBySide(predicted).map(([side, cells]) => `${formatCount(listPredicted(cells))} for ${side}`);
-  return `After fitting the model to real databases, we committed its predictions for untried cases, and then ran those cases on real servers. **${formatCount(listPredicted(predicted))} predictions held:** ${formatList(sides)}.`;
+  const counts = groupByModel(evidence).map((model, at) => {
+    const sides = groupBySide(model.cells).map(([side, cells]) => `${formatCount(listPredicted(cells))} for ${side}`);
+    return at === 0
+      ? `The latest predictions come from ${model.name}, and these held: **${formatList(sides)}**.`
+      : `Before that, ${model.name} got ${formatList(sides)}.`;
+  });
+  return `After fitting the simulation to real databases, we committed its predictions for untried cases, and then ran those cases on real servers. ${counts.join(" ")}`;
 }
 
 /** The generated sections of each page, by its path from the repository's root. */

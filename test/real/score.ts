@@ -1,6 +1,6 @@
 // Prints today's simulated results beside the recordings. Usage: npx tsx test/real/score.ts [NAME…]
 import { groupBy } from "../../src/base/groupBy.ts";
-import { collectEvidenceOf, type EvidenceKind, listPredicted } from "./scoring/evidence.ts";
+import { collectEvidenceOf, type EvidenceKind, groupByModel, listPredicted } from "./scoring/evidence.ts";
 import { listRecordingNames, readRecording } from "./scoring/recording.ts";
 import { alignRows, listScoreRows, listTotals } from "./scoring/scoreText.ts";
 
@@ -27,5 +27,5 @@ const evidence = (requested.length > 0 ? requested : known).flatMap((name) => {
 });
 for (const cells of groupBy(evidence, ({ kind }) => kind))
   console.log(`${KIND_TEXT[cells[0].kind]}. ${listTotals(cells.map(({ today }) => today)).join(" ")}`);
-if (listPredicted(evidence).length > 0)
-  console.log(`Predictions as committed. ${listTotals(listPredicted(evidence)).join(" ")}`);
+for (const { name, cells } of groupByModel(evidence))
+  console.log(`Predictions of ${name}, as committed. ${listTotals(listPredicted(cells)).join(" ")}`);

@@ -88,6 +88,7 @@ interface PresetCluster
 export type Score = readonly [agreeing: number, all: number];
 
 export interface SideScores {
+  /** Counts only the newest model that made predictions for the preset. */
   readonly predicted?: Score;
   readonly calibrated: Score;
 }

@@ -12,7 +12,7 @@ import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterS
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
 import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../src/data/scenarios/config/setupOfConfig.ts";
-import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { predictCell, readVerdict } from "../scoring/predictCell.ts";
 import { MIN_PREDICTED_RUNS, PREDICTIONS_FOLDER, type Prediction, readPrediction } from "../scoring/prediction.ts";
@@ -44,7 +44,7 @@ export function buildPrediction(batch: Batch, seeds: number): Prediction {
     const { writes, searches } = predictCell(column, cell, seeds, database.canSearch);
     return { ...cell, predicted: writes, searches };
   });
-  return { seeds, setup: column.setup, overrides, cells };
+  return { model: MODEL_VERSION, seeds, setup: column.setup, overrides, cells };
 }
 
 function recordRun({ plan }: PlannedRun, result: FinishedRun): RecordedRun {

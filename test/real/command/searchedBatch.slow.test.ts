@@ -6,6 +6,7 @@ import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { presetLabel, presetNamed } from "../../../src/data/databases/presets.ts";
 import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { renderOutagePlot } from "../../generate/outagePlot.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
 import { CLEAN_SEARCHES } from "../../support/realSearchResults.ts";
@@ -119,6 +120,7 @@ describe("a batch with searches", () => {
       preset,
       today,
       asPredicted: today,
+      predictedBy: prediction.model,
       isFitted: today.side === "searches",
     }),
   );
@@ -142,6 +144,20 @@ describe("a batch with searches", () => {
     expect(renderOutagePlot(evidence)).not.toContain("NaN");
     const realScore = present(scorePreset(evidence, preset), "a score");
     expect(presetLabel({ ...preset, realScore })).toContain("Searches matched in 0 of 2, and in 0 of 2 new ones");
+  });
+
+  it("is published apart from the predictions of earlier models, and replaces them in the label", () => {
+    const earlier = evidence.slice(0, 2).map((cell) => ({ ...cell, predictedBy: undefined, isFitted: false }));
+    const both = [...earlier, ...evidence];
+    const pages = renderScorePages(both);
+    for (const table of [pages["docs/concepts/validation.md"]?.scores, pages["docs/databases/qdrant.md"]?.score]) {
+      expect(table).toContain(`| Predictions of model ${MODEL_VERSION} | Predictions of models 9 and 10 |`);
+      expect(table).toContain("| Writes | 2 of 2 | 1 of 1 |");
+      expect(table).toContain("| Searches | 0 of 2 | 0 of 1 |");
+    }
+    expect(pages["README.md"]?.score).toMatch(/\*\*2 of 2 for writes and 0 of 2 for searches\*\*.* 1 of 1 for writes/);
+    expect(scorePreset(both, preset)).toEqual(scorePreset(evidence, preset));
+    expect(scorePreset(earlier, preset)?.predicted).toEqual([1, 1]);
   });
 });
 

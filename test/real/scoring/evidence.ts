@@ -1,6 +1,7 @@
 // All recorded cells with their scores, sorted by how much they prove.
 
 import { present } from "../../../src/base/assert.ts";
+import { groupBy } from "../../../src/base/groupBy.ts";
 import type { Score, SideScores } from "../../../src/data/databases/databaseEntry.ts";
 import type { Preset } from "../../../src/data/databases/presets.ts";
 import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
@@ -29,6 +30,8 @@ export interface Evidence {
   readonly today: CellScore;
   /** Against the committed prediction. This never changes. */
   readonly asPredicted: CellScore | undefined;
+  /** The `model` of the prediction's file. */
+  readonly predictedBy: number | undefined;
   /** True if the model was changed to fit this predicted cell, so that today's score for it is calibration. */
   readonly isFitted: boolean;
 }
@@ -54,7 +57,8 @@ export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
     const id = identify(`${recording.name}: ${nameCell(today.cell)}`, today.side);
     const asPredicted = predicted.find(({ cell, side }) => cell === today.cell && side === today.side);
     const isFitted = FITTED_CELLS.flatMap(listExplainedIds).includes(id);
-    return { id, kind: asPredicted ? "prediction" : otherwise, recording, preset, today, asPredicted, isFitted };
+    const kind = asPredicted ? "prediction" : otherwise;
+    return { id, kind, recording, preset, today, asPredicted, predictedBy: prediction?.model, isFitted };
   });
 }
 
@@ -70,6 +74,22 @@ export function listPredicted(evidence: readonly Evidence[]): readonly CellScore
   return evidence.flatMap(({ asPredicted }) => asPredicted ?? []);
 }
 
+export interface ModelPredictions {
+  /** Such as "model 11". */
+  readonly name: string;
+  readonly cells: readonly Evidence[];
+}
+
+/** The predicted cells, with the newest model first. The scores of different models are never added up. */
+export function groupByModel(evidence: readonly Evidence[]): readonly ModelPredictions[] {
+  const predicted = evidence
+    .filter(({ kind }) => kind === "prediction")
+    .toSorted((a, b) => (b.predictedBy ?? 0) - (a.predictedBy ?? 0));
+  const nameModel = ({ predictedBy }: Evidence): string =>
+    predictedBy === undefined ? "models 9 and 10" : `model ${predictedBy}`;
+  return groupBy(predicted, nameModel).map((cells) => ({ name: nameModel(cells[0]), cells }));
+}
+
 export function listCalibrated(evidence: readonly Evidence[]): readonly CellScore[] {
   const counts = ({ kind, isFitted }: Evidence): boolean => kind === "calibration" || kind === "busy" || isFitted;
   return evidence.filter(counts).map(({ today }) => today);
@@ -77,9 +97,9 @@ export function listCalibrated(evidence: readonly Evidence[]): readonly CellScor
 
 function scoreSide(evidence: readonly Evidence[]): SideScores | undefined {
   if (evidence.length === 0) return undefined;
-  const predicted = listPredicted(evidence);
+  const [newest] = groupByModel(evidence);
   return {
-    ...(predicted.length > 0 && { predicted: toScore(predicted) }),
+    ...(newest && { predicted: toScore(listPredicted(newest.cells)) }),
     calibrated: toScore(listCalibrated(evidence)),
   };
 }

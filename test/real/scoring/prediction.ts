@@ -37,6 +37,8 @@ const searchesSchema = z.strictObject({
 });
 
 export const predictionSchema = z.strictObject({
+  /** The model version that made the prediction. The files of models 9 and 10 lack it. */
+  model: z.int().positive().optional(),
   seeds: z.int().positive(),
   setup: setupSchema,
   overrides: overridesSchema.optional(),
