@@ -450,7 +450,7 @@ export interface ShardFrame {
   readonly names: readonly string[];
   readonly controller?: ControllerFrame;
   readonly metadata?: MetadataFrame;
-  /** With `repairDelay`: the running replicas that lack writes which are no longer on their way. */
+  /** The running replicas that lack writes, and must wait for the `repairDelay` or the `hintInterval`. */
   readonly unrepaired?: readonly ReplicaId[];
   readonly strength: QuorumHealth;
   /** When a controller last changed the leader or the in-sync set. */

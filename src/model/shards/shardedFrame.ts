@@ -4,7 +4,7 @@
  */
 
 import { present } from "../../base/assert.ts";
-import { type Address, CONTROLLER, isReplica, replicaId } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { between, later, type Micros, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
@@ -78,9 +78,13 @@ export function listReplicaNames({ table, healing }: ShardedCluster["state"], sh
 
 function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
   const { peers } = monitorOf(cluster);
-  if (peers === undefined || !cluster.config.cluster.leaderless?.repairDelay) return {};
-  const behind = cluster.members.filter((one) => one.alive && behindBy(peers, one, cluster.now).lag >= HINT_AFTER);
-  return { unrepaired: behind.map(({ id }) => id) };
+  const { repairDelay, hintInterval } = cluster.config.cluster.leaderless ?? {};
+  if (peers === undefined || !(repairDelay || hintInterval)) return {};
+  const running = cluster.members.filter(({ alive }) => alive);
+  const behind = running.filter((one) => behindBy(peers, one, cluster.now).lag >= HINT_AFTER).map(({ id }) => id);
+  const hasHints = (id: ReplicaId): boolean =>
+    running.some(({ disk }) => disk.peerDisk?.hints.some(({ to }) => to === id));
+  return { unrepaired: repairDelay ? behind : behind.filter(hasHints) };
 }
 
 /** The frame's part about one shard, and all verdicts on it. */

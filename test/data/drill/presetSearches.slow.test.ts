@@ -40,6 +40,16 @@ describe("a frozen node", () => {
   });
 });
 
+it.each([
+  ["gives no answers if it lacks a shard", 2, false, false],
+  ["gives wrong answers if it has every shard", 3, false, true],
+  ["gives wrong answers if they may be partial", 2, true, true],
+])("an isolated node %s", (_, replicas, partialAnswers, isWrong) => {
+  const shards = { count: 3, machines: 3, partialAnswers };
+  const { wrongSeconds } = judge("leader-isolated", { cluster: { preset: "qdrant", replicas }, shards });
+  expect((wrongSeconds ?? Infinity) > 5).toBe(isWrong);
+});
+
 describe.each(SHARDS)("Cassandra with the shards %j", (shards) => {
   it.each([
     ["disk-loss", { bootstrap: false }],

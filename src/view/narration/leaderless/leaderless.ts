@@ -173,7 +173,8 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
   }
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
   const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
-  const moved = outlooks.filter(({ asksElsewhere }) => asksElsewhere);
+  // A client that rotates has no replica of its own to leave.
+  const moved = leaderlessConfigOf(config).rotatingClients ? [] : outlooks.filter(({ asksElsewhere }) => asksElsewhere);
   return {
     explains: "someFailures",
     sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),

@@ -50,3 +50,8 @@ export function describeDelayedRepair(config: ClusterConfig): string | undefined
   if (hasLeader(config) || !antiEntropy || !repairDelay) return undefined;
   return `Background repair runs every ${formatShortDuration(antiEntropyInterval)}, but holds back writes from the last ${formatShortDuration(repairDelay)}.`;
 }
+
+/** Why a running replica has to wait for the writes that it missed. */
+export function explainSlowCatchUp(config: ClusterConfig): string | undefined {
+  return describeDelayedRepair(config) ?? describeHintRounds(config);
+}

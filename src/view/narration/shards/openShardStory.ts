@@ -11,7 +11,7 @@ import { formatList } from "../../store/format.ts";
 import { summarizeController } from "../../store/shards/shardedController.ts";
 import { classifyLosses } from "../../store/writes/lostWrites.ts";
 import type { ClusterHealth } from "../clusterHealth.ts";
-import { describeDelayedRepair } from "../leaderless/leaderlessSettingsText.ts";
+import { explainSlowCatchUp } from "../leaderless/leaderlessSettingsText.ts";
 import { describeExclusion, explainAwaitedExclusion } from "../leaderless/metadataStories.ts";
 import { putFailingClientsFirst } from "../requests/failingClientStories.ts";
 import type { Story } from "../storyTypes.ts";
@@ -73,7 +73,7 @@ function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
   const risk = narrateIsolatedLeaders(context, sharded.shown);
   if (risk !== undefined)
     return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
-  const delay = away === "" && own.unrepaired?.length ? describeDelayedRepair(cluster) : undefined;
+  const delay = away === "" && own.unrepaired?.length ? explainSlowCatchUp(cluster) : undefined;
   const leadership = !hasLeader(cluster)
     ? own.metadata?.group.leader
       ? `${name} has no leader. ${labelMember(own.metadata.group.leader, true)} leads the metadata.`

@@ -19,7 +19,7 @@ import { createSkipButton } from "../controller/controllerButtons.ts";
 import { withDroppingRemedy } from "../controller/droppedFollowerText.ts";
 import { describeNprobe } from "../events/commandText.ts";
 import { narratePowerOutage } from "../faults/allDownStory.ts";
-import { describeDelayedRepair } from "../leaderless/leaderlessSettingsText.ts";
+import { explainSlowCatchUp } from "../leaderless/leaderlessSettingsText.ts";
 import { describeExclusion, explainAwaitedExclusion, narrateMetadataOutage } from "../leaderless/metadataStories.ts";
 import { COMPUTING_STORY, isComputingRun } from "../selectStory.ts";
 import { createCommandButton, createKillButton, createRealTimeButton, PLAY_BUTTON } from "../storyButtons.ts";
@@ -281,7 +281,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
 
 function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story | undefined {
   const behind = sharded.shards.flatMap(({ unrepaired = [] }, shard) => (unrepaired.length > 0 ? shard : []));
-  const [first, reason] = [behind[0], describeDelayedRepair(cluster)];
+  const [first, reason] = [behind[0], explainSlowCatchUp(cluster)];
   if (first === undefined || reason === undefined) return undefined;
   return {
     sentence: `In ${spellQuantity(behind.length, "shard")}, a replica is missing some writes.`,

@@ -1,0 +1,39 @@
+import { describe, expect, it } from "vitest";
+import { replicaId } from "../../../../src/base/ids.ts";
+import { seconds } from "../../../../src/base/units.ts";
+import { configOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../src/data/drill/drillTypes.ts";
+import { NarratedRun } from "../../../support/narratedRun.ts";
+
+/** The stories while the first node is down, just after its return, and after two rounds of hints. */
+function tellCrash(layout: ClusterSetup["shards"], leaderless: object = {}): readonly string[] {
+  const cluster = { preset: "cassandra", leaderless } as const;
+  const { shards, ...config } = configOfSetup({ cluster, shards: layout, workload: { writesPerSecond: 6 } });
+  const narrated = new NarratedRun(config, shards);
+  const tell = (wait: number): string => {
+    const { sentence, reason } = narrated.storyAfter(seconds(wait));
+    return `${sentence} ${reason}`;
+  };
+  tell(1);
+  narrated.give({ kind: "crash", replicaId: replicaId(1) });
+  const whileDown = tell(5);
+  narrated.give({ kind: "restart", replicaId: replicaId(1) });
+  return [whileDown, tell(1), tell(25)];
+}
+
+describe.each([undefined, { count: 4, machines: 4 }])("Cassandra's story with the shards %j", (shards) => {
+  it("says that a returned node lacks writes until its hints arrive", () => {
+    const [, returned, later] = tellCrash(shards);
+    expect(returned).toMatch(/missing some writes\. Each replica sends its hints only every 10 s/);
+    expect(later).not.toContain("missing");
+  });
+
+  it("does not wait for hints that nobody holds", () => {
+    expect(tellCrash(shards, { hintedHandoff: false }).join()).not.toContain("sends its hints");
+  });
+});
+
+it("says that a client moves to another replica only if clients do not rotate", () => {
+  expect(tellCrash(undefined)[0]).toContain("hinted handoff");
+  expect(tellCrash(undefined, { rotatingClients: false })[0]).toContain("another replica");
+});
