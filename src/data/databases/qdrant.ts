@@ -1,4 +1,5 @@
 import { millis } from "../../base/units.ts";
+import { listControllerMembers } from "../../model/protocol/controller/controllerMembers.ts";
 import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { FAILURE_IDS, type FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
@@ -10,6 +11,10 @@ const SOURCE_TREE = "https://github.com/qdrant/qdrant/blob/v1.18.3";
 const UPDATE_SOURCE = `${SOURCE_TREE}/lib/collection/src/shards/replica_set/update.rs`;
 
 const acknowledgesAlone: WarningRule["when"] = (_, { cluster }) => mayDropAllFollowers(cluster);
+
+/** With a third replica, a returning node's writes also reach one that is up to date. */
+const oneOfTwoAcknowledges: WarningRule["when"] = (settings, config) =>
+  acknowledgesAlone(settings, config) && config.cluster.replicaCount === 2;
 
 const needsEveryReplica: WarningRule["when"] = (settings, { cluster }) =>
   cluster.replicaCount > 1 && settings.write_consistency_factor === cluster.replicaCount;
@@ -79,13 +84,21 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: "test/real/recordings/qdrant-long-isolation.json",
   },
   {
-    // With a third replica, the returning node's writes also reach one that is up to date.
-    when: (settings, config) => acknowledgesAlone(settings, config) && config.cluster.replicaCount === 2,
+    when: oneOfTwoAcknowledges,
     failures: ["follower-then-leader"],
     error: "loss",
     server: SERVER,
     text: `In ${SERVER}, the stale replica can acknowledge writes for a few seconds after its restart, and then lose them.`,
     source: "test/real/recordings/qdrant-defaults.json",
+  },
+  {
+    // Of two nodes, the consensus cannot record that one is stale, and readiness depends on that record.
+    when: (settings, config) => oneOfTwoAcknowledges(settings, config) && listControllerMembers(config).length === 2,
+    failures: ["rolling-restart"],
+    error: "loss",
+    server: SERVER,
+    text: `In ${SERVER}, one of two nodes can report that it is ready while stale, so restarting the other at once loses writes.`,
+    source: "test/real/recordings/qdrant-two-nodes.json",
   },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
@@ -190,7 +203,7 @@ export const QDRANT: Database = {
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
         "A real write that finds a peer silent waits up to 30 s more for the consensus, and then fails. With two nodes, the consensus has no majority, so those writes always fail and collections cannot be changed, whereas the simulation acknowledges them.",
-        "A partition between two real nodes was not tried. A real survivor of a larger cluster also carries on without a majority, but a simulated follower does not.",
+        "In a partition between two real nodes, both go on acknowledging writes, and either can lose them. In the simulation, only the node with fewer clients does. A real survivor of a larger cluster also carries on without a majority, but a simulated follower does not.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
         "Real writes are acknowledged up to 5 s before they are on disk.",
       ],

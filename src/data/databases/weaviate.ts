@@ -40,6 +40,18 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: `${SOURCE_TREE}/cluster/router/router.go`,
   },
   {
+    // In these clusters, simulated writes wait for the node that restarts, because its copy or its vote is needed.
+    when: (_, config) => {
+      const { replicaCount, writeQuorum } = config.cluster;
+      return replicaCount > 1 && (writeQuorum === replicaCount || memberCount(config) === 2);
+    },
+    failures: ["rolling-restart"],
+    error: "answers",
+    server: SERVER,
+    text: `In ${SERVER}, writes can continue without a node that restarts, so its searches miss them until repair.`,
+    source: "test/real/recordings/weaviate-two-nodes-restart.json",
+  },
+  {
     when: (settings, config) => settings.RAFT_BOOTSTRAP_EXPECT === 1 && memberCount(config) > 1,
     failures: ["disk-loss"],
     error: "recovery",

@@ -26,6 +26,15 @@ it.each<[Cluster, FailureId, readonly string[]]>([
   [strictWithZone("r1", "r2"), "zone-outage", ["searches"]],
   [strictWithZone("r1", "r2"), "leader-crash", []],
   [strictWithZone("r1"), "zone-outage", []],
+  [{ preset: "qdrant", settings: { nodes: 2 } }, "rolling-restart", ["loss"]],
+  [{ preset: "qdrant", settings: { nodes: 3 } }, "rolling-restart", []],
+  [{ preset: "qdrant" }, "rolling-restart", []],
+  [{ preset: "qdrant", settings: { nodes: 2, replication_factor: 1 } }, "rolling-restart", []],
+  [{ preset: "weaviate", settings: { factor: 2 } }, "rolling-restart", ["answers"]],
+  [{ preset: "weaviate", settings: { consistency_level: "ALL" } }, "rolling-restart", ["answers"]],
+  [{ preset: "weaviate", settings: { factor: 2, consistency_level: "ONE" } }, "rolling-restart", ["answers"]],
+  [{ preset: "weaviate", settings: { factor: 2, consistency_level: "ONE", nodes: 3 } }, "rolling-restart", []],
+  [{ preset: "weaviate", settings: { factor: 1 } }, "rolling-restart", []],
   [{ mode: "async" }, "leader-pause", []],
 ])("warns %j in %s of %j", (cluster, failure, errors) => {
   expect(listCellWarnings(plan(cluster), failure).map(({ error }) => error)).toEqual(errors);
