@@ -78,13 +78,14 @@ export function listReplicaNames({ table, healing }: ShardedCluster["state"], sh
 
 function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
   const { peers } = monitorOf(cluster);
-  const { repairDelay, hintInterval } = cluster.config.cluster.leaderless ?? {};
-  if (peers === undefined || !(repairDelay || hintInterval)) return {};
+  const { antiEntropy, repairDelay, hintInterval } = cluster.config.cluster.leaderless ?? {};
+  const delaysRepair = antiEntropy && repairDelay;
+  if (peers === undefined || !(delaysRepair || hintInterval)) return {};
   const running = cluster.members.filter(({ alive }) => alive);
   const behind = running.filter((one) => behindBy(peers, one, cluster.now).lag >= HINT_AFTER).map(({ id }) => id);
   const hasHints = (id: ReplicaId): boolean =>
     running.some(({ disk }) => disk.peerDisk?.hints.some(({ to }) => to === id));
-  return { unrepaired: repairDelay ? behind : behind.filter(hasHints) };
+  return { unrepaired: delaysRepair ? behind : behind.filter(hasHints) };
 }
 
 /** The frame's part about one shard, and all verdicts on it. */

@@ -3,7 +3,7 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { UserCommand } from "../../../model/protocol/commands.ts";
-import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { hasController, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { estimateSlowLoad } from "../../../model/protocol/faults/slowdown.ts";
 import { roundTrip } from "../../../model/protocol/network/roundTrips.ts";
 import { meetsQuorum } from "../../../model/protocol/replication/quorumRules.ts";
@@ -119,6 +119,15 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
   };
 }
 
+/** Undefined if no client sends its requests to a slow replica. */
+function describeWaitingClients({ health, facts }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
+  if (!hasLeader(health.config) && health.config.leaderless?.rotatingClients)
+    return "Clients rotate over the replicas, so they may wait longer for some answers.";
+  const waiting = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
+  if (waiting.length === 0) return undefined;
+  return `${formatClientsByReplica(waiting, facts.clients)} may wait longer for an answer.`;
+}
+
 function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummary[], leader?: ReplicaSummary): Story {
   const { health, facts, run } = context;
   const who = `${nameSubject(slow)} slow`;
@@ -131,7 +140,6 @@ function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummar
   if (!canWriteWithout(health, leader, isSlow)) {
     return { sentence: `${who}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
   }
-  const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
   const keepsUp =
     describeStalledClients(facts) === undefined &&
     // The estimate leaves out the clients' searches.
@@ -141,10 +149,7 @@ function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummar
     );
   return {
     sentence: keepsUp ? `${who}, but fast enough to keep up.` : `${who}. ${describeWritesWithout(context, slow)}`,
-    reason:
-      shops.length === 0
-        ? explainWritesWithout(context, leader)
-        : `${formatClientsByReplica(shops, facts.clients)} may wait longer for an answer.`,
+    reason: describeWaitingClients(context, slow) ?? explainWritesWithout(context, leader),
   };
 }
 

@@ -28,12 +28,24 @@ describe.each([undefined, { count: 4, machines: 4 }])("Cassandra's story with th
     expect(later).not.toContain("missing");
   });
 
-  it("does not wait for hints that nobody holds", () => {
-    expect(tellCrash(shards, { hintedHandoff: false }).join()).not.toContain("sends its hints");
+  it.each([{}, { repairDelay: "30s" }])("does not wait for hints that nobody holds, with %j", (options) => {
+    expect(tellCrash(shards, { ...options, hintedHandoff: false }).join()).not.toContain("sends its hints");
   });
 });
 
 it("says that a client moves to another replica only if clients do not rotate", () => {
   expect(tellCrash(undefined)[0]).toContain("hinted handoff");
   expect(tellCrash(undefined, { rotatingClients: false })[0]).toContain("another replica");
+});
+
+it.each([
+  [true, "Clients rotate over the replicas"],
+  [false, "client may wait longer"],
+])("names who waits for a slow replica if rotatingClients is %j", (rotatingClients, words) => {
+  const narrated = new NarratedRun(
+    configOfSetup({ cluster: { preset: "cassandra", leaderless: { rotatingClients } } }),
+  );
+  narrated.storyAfter(seconds(1));
+  narrated.give({ kind: "slow", replicaId: replicaId(1), factor: 10 });
+  expect(narrated.storyAfter(seconds(2)).reason).toContain(words);
 });
