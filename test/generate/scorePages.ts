@@ -187,6 +187,7 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
       `### Predictions of ${model.name}`,
       ...groupBy(model.cells, (cell) => cell.recording.name).map(renderPredictions),
     ]),
+    ...(cells.some(({ isFitted }) => isFitted) ? ["### Predicted cells that were fitted afterwards"] : []),
     ...renderExplained(FITTED_CELLS, cells),
     "### Where the drill is wrong",
     ...(hasMisses(cells) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
@@ -211,10 +212,12 @@ function renderMissIndex(evidence: readonly Evidence[]): string {
 
 function renderHeadline(evidence: readonly Evidence[]): string {
   const counts = groupByModel(evidence).map((model, at) => {
-    const sides = groupBySide(model.cells).map(([side, cells]) => `${formatCount(listPredicted(cells))} for ${side}`);
+    const sides = groupBySide(model.cells).map(
+      ([side, cells]) => `${formatCount(listPredicted(cells))} cases for ${side}`,
+    );
     return at === 0
-      ? `The latest predictions come from ${model.name}, and these held: **${formatList(sides)}**.`
-      : `Before that, ${model.name} got ${formatList(sides)}.`;
+      ? `**The latest predictions held in ${formatList(sides)}.**`
+      : `Predictions from earlier versions of the simulation held in ${formatList(sides)}.`;
   });
   return `After fitting the simulation to real databases, we committed its predictions for untried cases, and then ran those cases on real servers. ${counts.join(" ")}`;
 }

@@ -41,7 +41,7 @@ describe("a frozen node", () => {
 });
 
 it.each([
-  ["gives no answers if it lacks a shard", 2, false, false],
+  ["gives no lasting wrong answers if it lacks a shard", 2, false, false],
   ["gives wrong answers if it has every shard", 3, false, true],
   ["gives wrong answers if they may be partial", 2, true, true],
 ])("an isolated node %s", (_, replicas, partialAnswers, isWrong) => {

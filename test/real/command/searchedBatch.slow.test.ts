@@ -151,11 +151,13 @@ describe("a batch with searches", () => {
     const both = [...earlier, ...evidence];
     const pages = renderScorePages(both);
     for (const table of [pages["docs/concepts/validation.md"]?.scores, pages["docs/databases/qdrant.md"]?.score]) {
-      expect(table).toContain(`| Predictions of model ${MODEL_VERSION} | Predictions of models 9 and 10 |`);
+      expect(table).toContain(`| Predictions of model ${MODEL_VERSION} | Predictions of earlier models |`);
       expect(table).toContain("| Writes | 2 of 2 | 1 of 1 |");
       expect(table).toContain("| Searches | 0 of 2 | 0 of 1 |");
     }
-    expect(pages["README.md"]?.score).toMatch(/\*\*2 of 2 for writes and 0 of 2 for searches\*\*.* 1 of 1 for writes/);
+    expect(pages["README.md"]?.score).toMatch(
+      /2 of 2 cases for writes and 0 of 2 cases for searches\.\*\*.* 1 of 1 cases for writes/,
+    );
     expect(scorePreset(both, preset)).toEqual(scorePreset(evidence, preset));
     expect(scorePreset(earlier, preset)?.predicted).toEqual([1, 1]);
   });

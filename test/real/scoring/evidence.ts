@@ -80,13 +80,13 @@ export interface ModelPredictions {
   readonly cells: readonly Evidence[];
 }
 
-/** The predicted cells, with the newest model first. The scores of different models are never added up. */
+/** The predicted cells, with the newest model first. The files that name no model form one group. */
 export function groupByModel(evidence: readonly Evidence[]): readonly ModelPredictions[] {
   const predicted = evidence
     .filter(({ kind }) => kind === "prediction")
     .toSorted((a, b) => (b.predictedBy ?? 0) - (a.predictedBy ?? 0));
   const nameModel = ({ predictedBy }: Evidence): string =>
-    predictedBy === undefined ? "models 9 and 10" : `model ${predictedBy}`;
+    predictedBy === undefined ? "earlier models" : `model ${predictedBy}`;
   return groupBy(predicted, nameModel).map((cells) => ({ name: nameModel(cells[0]), cells }));
 }
 
