@@ -103,7 +103,7 @@ export const CASSANDRA: Database = {
         "A real node stores its pending hints when it shuts down, which drain stands for.",
         "Hints leave every 10 s, as in the source code, and a node that wakes drops the writes that have timed out. Real hints arrived 7 to 18 s after a freeze or a partition.",
         "The Node.js driver rotates over the nodes, and a coordinator reads one replica, which is often not its own. forwardSearchesFor is fitted to version 5.0.9, whose nodes asked a failed replica for up to 13 s, although gossip needed about 19 s to declare it down.",
-        "The restart time was measured on a loaded machine, and ends when the peers see the node. A real node accepts clients about 8 s later, whereas a simulated one does so at once.",
+        "The restart time ends when the peers see the node. A real node accepts clients about 8 s later, whereas a simulated one does so at once.",
       ],
       differences: [
         "An operator schedules real anti-entropy repairs. The preset runs none.",

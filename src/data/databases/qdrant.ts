@@ -1,5 +1,4 @@
 import { millis } from "../../base/units.ts";
-import { listControllerMembers } from "../../model/protocol/controller/controllerMembers.ts";
 import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
 import { FAILURE_IDS, type FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
@@ -22,7 +21,7 @@ const needsEveryReplica: WarningRule["when"] = (settings, { cluster }) =>
 const isAdvised: WarningRule["when"] = (settings, { cluster }) =>
   cluster.replicaCount === 3 && settings.write_consistency_factor === 2;
 
-/** In every recording of these, three copies with a factor of 2 agreed again. No other setup was recorded. */
+/** In every recording of these, three copies with a factor of 2 agreed again. No other factor above 1 was recorded. */
 const REPAIRED_FAILURES: readonly FailureId[] = ["follower-then-leader", "leader-isolated"];
 
 const REFUSED_WRITES = {
@@ -38,6 +37,12 @@ const EMPTIED_NODE = {
   server: SERVER,
   text: `In ${SERVER}, you must replace an emptied node: it exits or, as pod 0, starts a new cluster.`,
   source: `${SOURCE_TREE}/src/tonic/api/raft_api.rs`,
+} as const;
+
+const EARLY_READINESS = {
+  failures: ["rolling-restart"],
+  server: SERVER,
+  source: "test/real/recordings/qdrant-three-nodes.json",
 } as const;
 
 const CELL_WARNINGS: readonly WarningRule[] = [
@@ -92,13 +97,23 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     source: "test/real/recordings/qdrant-defaults.json",
   },
   {
-    // Of two nodes, the consensus cannot record that one is stale, and readiness depends on that record.
-    when: (settings, config) => oneOfTwoAcknowledges(settings, config) && listControllerMembers(config).length === 2,
-    failures: ["rolling-restart"],
+    ...EARLY_READINESS,
+    when: (_, { cluster }) => cluster.replicaCount > 1,
+    error: "answers",
+    text: `In ${SERVER}, a restarted node can report that it is ready while its answers are still stale.`,
+  },
+  {
+    ...EARLY_READINESS,
+    when: oneOfTwoAcknowledges,
     error: "loss",
-    server: SERVER,
-    text: `In ${SERVER}, one of two nodes can report that it is ready while stale, so restarting the other at once loses writes.`,
-    source: "test/real/recordings/qdrant-two-nodes.json",
+    text: `In ${SERVER}, stopping the next node as soon as the previous one is ready can lose acknowledged writes.`,
+  },
+  {
+    ...EARLY_READINESS,
+    // With one shard, the replicas agreed after every recorded rolling restart.
+    when: (settings, config) => oneOfTwoAcknowledges(settings, config) && (config.shards?.count ?? 1) > 1,
+    error: "agreement",
+    text: `In ${SERVER}, the copies of a shard can still differ after a rolling restart that waits only for readiness.`,
   },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
   { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
@@ -147,6 +162,7 @@ export const QDRANT: Database = {
     { isSafer: () => true, text: "acknowledges REST writes before applying them (wait=false, not simulated)" },
   ],
   traps: [
+    "A restarted node can report that it is ready before it learns that it is stale. In a rolling restart, wait at least 15 s more before you stop the next node. On version 1.18.3, that prevented the loss of writes, but not brief wrong answers.",
     "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them or leaves them on that node only. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
     PARTIAL_WRITES.text,
     "A low write_consistency_factor does not speed up writes, which wait for every active replica, and about 9 s for a silent one. It only sets how many must succeed.",
@@ -161,7 +177,7 @@ export const QDRANT: Database = {
       summary:
         "Two replicas on at least three nodes, which also run the consensus. Writes wait for every in-sync replica.",
       keywords: [],
-      measuredRestartTime: millis(300),
+      measuredRestartTime: millis(600),
       cluster: {
         replicas: 2,
         mode: "sync",
@@ -199,6 +215,7 @@ export const QDRANT: Database = {
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
         "A real node cannot rejoin with an empty disk, and exits. Without --bootstrap, like the Helm chart’s pod 0, it instead starts a second cluster without collections, and reports that it is ready. The simulation assumes that an operator replaces the node at once.",
         "A real node that returns also takes writes until the consensus reaches it. A simulated one only answers searches.",
+        "A simulated rolling restart waits until each node has caught up. A real one can only wait for what the node reports, which can be too early.",
         "The JavaScript client knows one address, waits 300 s and does not retry. The Python client waits only 5 s, so a pause of 9 s raises errors. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",

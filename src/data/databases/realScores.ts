@@ -7,9 +7,9 @@ export const REAL_SCORES: Readonly<Partial<Record<PresetName, RealScore>>> = {
   "patroni": {"predicted":[2,3],"calibrated":[44,51],"searches":{"calibrated":[9,9]}},
   "patroni-sync": {"calibrated":[30,31]},
   "redis-sentinel": {"predicted":[3,3],"calibrated":[24,29]},
-  "qdrant": {"predicted":[8,8],"calibrated":[13,19],"searches":{"predicted":[4,8],"calibrated":[14,23]}},
-  "weaviate": {"predicted":[6,6],"calibrated":[23,26],"searches":{"predicted":[3,6],"calibrated":[24,28]}},
-  "cassandra": {"calibrated":[7,7],"searches":{"calibrated":[1,7]}},
+  "qdrant": {"predicted":[6,8],"calibrated":[13,21],"searches":{"predicted":[4,8],"calibrated":[14,27]}},
+  "weaviate": {"predicted":[5,6],"calibrated":[23,26],"searches":{"predicted":[4,6],"calibrated":[24,28]}},
+  "cassandra": {"predicted":[4,4],"calibrated":[7,7],"searches":{"predicted":[2,4],"calibrated":[1,7]}},
   "mongodb": {"predicted":[3,3],"calibrated":[23,26]},
   "etcd": {"predicted":[3,3],"calibrated":[13,18]},
 };

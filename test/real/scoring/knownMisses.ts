@@ -130,13 +130,39 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     writes: [
       "qdrant-defaults: leader-crash, leads the controller",
       "qdrant-defaults: rolling-restart",
+      "qdrant-restarts: rolling-restart",
       "qdrant-defaults: leader-restart, leads the controller",
+    ],
+  },
+  {
+    title: "A restarted Qdrant node can be ready too early",
+    explanation:
+      "Its readiness depends only on what the consensus has committed, which need not yet include its deactivation. If the next node stops at that moment, the stale node answers until that node is back, and the writes that only one of two copies took can be lost. A simulated rolling restart waits until each node has caught up, so these cells have warnings.",
+    writes: [
+      "qdrant-two-nodes: rolling-restart",
+      "qdrant-three-nodes: rolling-restart",
+      "qdrant-three-copies-restarts: rolling-restart",
+    ],
+    searches: [
+      "qdrant-two-nodes: rolling-restart",
+      "qdrant-three-nodes: rolling-restart",
+      "qdrant-three-copies-restarts: rolling-restart",
+      "qdrant-restarts: rolling-restart",
+    ],
+  },
+  {
+    title: "A long isolation of three copies fails no search, but misses most items",
+    explanation:
+      "Every real node had every shard, and answered all its searches. The isolated node lacked 55% of the items, against a simulated 18%, because eight in ten of the rig's writes add an item. Its answers also stayed wrong for a second after it had rejoined.",
+    searches: [
+      "qdrant-three-copies-long-isolation: leader-isolated, does not lead the controller",
+      "qdrant-three-copies-long-isolation: leader-isolated, leads the controller",
     ],
   },
   {
     title: "The end of an isolation varies",
     explanation:
-      "With two copies, the drill always says that the replicas may never agree, but they agreed after 3 of 10 isolations. The isolated node once kept its writes instead of losing them. Real clients also lost only one search, probably because a failed write makes their load balancer move the searches too.",
+      "With two copies, the drill always says that the replicas may never agree, but they agreed after 3 of 16 isolations. The isolated node once kept its writes instead of losing them. Real clients also lost only one search, probably because a failed write makes their load balancer move the searches too.",
     writes: ["qdrant-long-isolation: leader-isolated, leads the controller"],
     searches: [
       "qdrant-defaults: leader-isolated, does not lead the controller",
@@ -169,7 +195,18 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     title: "Weaviate's repair can finish sooner",
     explanation:
       "According to the source, repair repeats every 5 s while it has objects to send. Simulated rounds are always 30 s apart.",
-    searches: ["weaviate-shards: disk-loss, does not lead the controller"],
+    searches: [
+      "weaviate-shards: disk-loss, does not lead the controller",
+      "weaviate-five-nodes: leader-crash, does not lead the controller",
+      "weaviate-five-nodes: leader-crash, leads the controller",
+    ],
+  },
+  {
+    title: "One of two Weaviate nodes writes alone during a short restart",
+    explanation:
+      "Presumably a node that shuts down leaves gossip at once, so that the level no longer counts it, and Raft's leader stays in office for those 3 s. Simulated writes wait for the node, which therefore misses none, so this cell has a warning.",
+    writes: ["weaviate-two-nodes-restart: rolling-restart"],
+    searches: ["weaviate-two-nodes-restart: rolling-restart"],
   },
   {
     title: "Weaviate's elections vary",
@@ -184,9 +221,10 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "Real runs of Cassandra vary more than the tolerance",
     explanation:
-      "The phase of two timers decides when the hints arrive, and a coordinator's choice of replica decides whether a probe sees the stale node, or waits for the dead one. After a kill, the nodes agreed again after 1 to 18 s in four runs, as far as the probes could see. The logs of two show a write that never arrived, so the drill says that the replicas may never agree. The rig's nodes also start together, so their timers are closer than the simulated ones.",
+      "The phase of two timers decides when the hints arrive, and a coordinator's choice of replica decides whether a probe sees the stale node, or waits for the dead one. After a kill, the nodes agreed again after 0 to 18 s in seven runs, as far as the probes could see. The logs of two show a write that never arrived, so the drill says that the replicas may never agree. The rig's nodes also start together, so their timers are closer than the simulated ones.",
     searches: [
       "cassandra-defaults: leader-crash",
+      "cassandra-one: leader-crash",
       "cassandra-defaults: leader-restart",
       "cassandra-defaults: follower-then-leader after 4 s",
     ],
@@ -196,6 +234,12 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     explanation:
       "More than half of the searches fail for that long, so with some seeds one client's last three do, which counts as an outage until the repair. The drill's own faults last 20 s. After the isolation, the real hints also came about 6 s sooner.",
     searches: ["cassandra-defaults: leader-pause", "cassandra-defaults: leader-isolated"],
+  },
+  {
+    title: "Cassandra's hints arrive sooner after a long freeze",
+    explanation:
+      "The real node had caught up 6 to 9 s after it woke, which is within one round of hints. The simulated node needs two rounds.",
+    searches: ["cassandra-four-nodes: leader-pause"],
   },
   {
     title: "Cassandra refuses a write that cannot reach its level",
@@ -230,6 +274,12 @@ export const FITTED_CELLS: readonly ExplainedCells[] = [
       "weaviate-two-nodes: leader-crash, does not lead the controller",
       "weaviate-two-nodes: leader-crash, leads the controller",
     ],
+  },
+  {
+    title: "Two copies may differ after a rolling restart",
+    explanation:
+      "The predictions promised agreement, but the copies on three nodes still differed two minutes after one run. A warning now withdraws that promise, so today's result counts as calibration.",
+    searches: ["qdrant-two-nodes: rolling-restart", "qdrant-three-nodes: rolling-restart"],
   },
   {
     title: "Three copies agree again after two crashes",
