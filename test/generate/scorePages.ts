@@ -108,7 +108,7 @@ function summarizeWritePredictions(evidence: readonly Evidence[]): string {
       misses.length === 0 &&
       Math.abs(predicted.outageSeconds - real.outageSeconds) > 0.9 * findTolerance(real.outageSeconds),
   );
-  return `Of the predictions for writes that held, ${narrow.length || "none"} held only narrowly, by using more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`;
+  return `Of the predictions for writes that held, ${narrow.length || "none"} used more than nine tenths of the tolerance for time. The median predicted range is ${median(scores, measureWidth)?.toFixed(1)} s wide, and the widest ${max(scores, measureWidth)?.toFixed(1)} s. A range covers only the seeds, and is not a confidence interval: ${runs.filter(Boolean).length} of the ${runs.length} real outages fell inside their range.`;
 }
 
 function summarizeSearchPredictions(evidence: readonly Evidence[]): string {

@@ -101,8 +101,8 @@ export const CASSANDRA: Database = {
         "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE. A search fails if any shard does not answer.",
         "Hints, a max_hint_window of three hours, blocking read repair and a gc_grace_seconds of ten days are the defaults.",
         "A real node stores its pending hints when it shuts down, which drain stands for.",
-        "Hints leave every 10 s, as in the source code, and a node that wakes drops the writes that have timed out. Real hints arrived 7 to 18 s after a freeze or a partition.",
-        "The Node.js driver rotates over the nodes, and a coordinator reads one replica, which is often not its own. forwardSearchesFor is fitted to version 5.0.9, whose nodes asked a failed replica for up to 13 s, although gossip needed about 19 s to declare it down.",
+        "Hints leave every 10 s, as in the source code, and a node that wakes drops the writes that have timed out. Real hints arrived 6 to 18 s after a freeze or a partition.",
+        "The Node.js driver rotates over the nodes, and a coordinator reads one replica, which is often not its own. forwardSearchesFor is fitted to version 5.0.9, whose nodes asked a failed replica for up to 13 s in a cluster of three, although gossip needed about 19 s to declare it down. With four nodes and a freeze of 60 s, searches failed for 21 s.",
         "The restart time ends when the peers see the node. A real node accepts clients about 8 s later, whereas a simulated one does so at once.",
       ],
       differences: [

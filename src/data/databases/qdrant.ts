@@ -98,19 +98,20 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   {
     ...EARLY_READINESS,
-    when: (_, { cluster }) => cluster.replicaCount > 1,
+    when: (settings, config) => config.cluster.replicaCount > 1 && !needsEveryReplica(settings, config),
     error: "answers",
     text: `In ${SERVER}, a restarted node can report that it is ready while its answers are still stale.`,
   },
   {
     ...EARLY_READINESS,
+    // Only runs with several shards lost writes, but nodes with one shard were also ready while stale.
     when: oneOfTwoAcknowledges,
     error: "loss",
     text: `In ${SERVER}, stopping the next node as soon as the previous one is ready can lose acknowledged writes.`,
   },
   {
     ...EARLY_READINESS,
-    // With one shard, the replicas agreed after every recorded rolling restart.
+    // This withdraws a figure, which every recorded rolling restart with one shard has confirmed.
     when: (settings, config) => oneOfTwoAcknowledges(settings, config) && (config.shards?.count ?? 1) > 1,
     error: "agreement",
     text: `In ${SERVER}, the copies of a shard can still differ after a rolling restart that waits only for readiness.`,
@@ -162,7 +163,7 @@ export const QDRANT: Database = {
     { isSafer: () => true, text: "acknowledges REST writes before applying them (wait=false, not simulated)" },
   ],
   traps: [
-    "A restarted node can report that it is ready before it learns that it is stale. In a rolling restart, wait at least 15 s more before you stop the next node. On version 1.18.3, that prevented the loss of writes, but not brief wrong answers.",
+    "A restarted node can report that it is ready before it learns that it is stale. In a rolling restart, wait before you stop the next node. On version 1.18.3, six runs with a wait of 15 s lost no write, but one recovery without it took 18 s, so allow at least 30 s.",
     "With write_consistency_factor=1, an isolated node acknowledges writes alone, and its recovery erases them or leaves them on that node only. Three copies with a factor of 2 prevent that, and stay writable if one node fails.",
     PARTIAL_WRITES.text,
     "A low write_consistency_factor does not speed up writes, which wait for every active replica, and about 9 s for a silent one. It only sets how many must succeed.",
@@ -215,7 +216,7 @@ export const QDRANT: Database = {
         "Two simulated replicas that are cut off together can lose writes even with write_consistency_factor=2. This was not tried on real servers.",
         "A real node cannot rejoin with an empty disk, and exits. Without --bootstrap, like the Helm chart’s pod 0, it instead starts a second cluster without collections, and reports that it is ready. The simulation assumes that an operator replaces the node at once.",
         "A real node that returns also takes writes until the consensus reaches it. A simulated one only answers searches.",
-        "A simulated rolling restart waits until each node has caught up. A real one can only wait for what the node reports, which can be too early.",
+        "A simulated rolling restart waits until each node has caught up. A real node can report that it is ready before that.",
         "The JavaScript client knows one address, waits 300 s and does not retry. The Python client waits only 5 s, so a pause of 9 s raises errors. A node without an active replica asks two others at once, which is not simulated.",
         "A real search with a consistency above 1 intersects the replicas’ results. A simulated quorum read returns the newest state.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",

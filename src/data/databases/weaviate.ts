@@ -48,7 +48,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     failures: ["rolling-restart"],
     error: "answers",
     server: SERVER,
-    text: `In ${SERVER}, writes can continue without a node that restarts, so its searches miss them until repair.`,
+    text: `In ${SERVER}, writes can continue without a node that restarts, so its searches miss them after its return.`,
     source: "test/real/recordings/weaviate-two-nodes-restart.json",
   },
   {

@@ -54,7 +54,7 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     [qdrant(2, 2), "none", []],
     [qdrant(2, 2), "controller-down", []],
     [qdrant(2, 2), "leader-pause", ["agreement"]],
-    [qdrant(2, 2), "rolling-restart", ["agreement", "answers"]],
+    [qdrant(2, 2), "rolling-restart", ["agreement"]],
     [qdrant(3, 2), "leader-crash", []],
     [qdrant(3, 2), "rolling-restart", ["answers"]],
     [qdrant(3, 2), "leader-isolated", ["answers"]],

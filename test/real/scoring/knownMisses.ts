@@ -116,7 +116,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "The consensus reaches a restarted Qdrant node after a varying time",
     explanation:
-      "If it must first elect a leader, the simulated node is stale for 2 s, which is the least time that counts. Real nodes were stale for 0 to 3 s. A real Raft leader also stays in office without a majority, and then needs no election.",
+      "If it must first elect a leader, the simulated node is stale for 2 s, which is the least time that counts. In these runs, real nodes were stale for 0 to 3 s. A real Raft leader also stays in office without a majority, and then needs no election.",
     searches: [
       "qdrant-defaults: leader-restart, leads the controller",
       "qdrant-three-copies: follower-then-leader after 7 s, does not lead the controller",
@@ -137,12 +137,8 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
   {
     title: "A restarted Qdrant node can be ready too early",
     explanation:
-      "Its readiness depends only on what the consensus has committed, which need not yet include its deactivation. If the next node stops at that moment, the stale node answers until that node is back, and the writes that only one of two copies took can be lost. A simulated rolling restart waits until each node has caught up, so these cells have warnings.",
-    writes: [
-      "qdrant-two-nodes: rolling-restart",
-      "qdrant-three-nodes: rolling-restart",
-      "qdrant-three-copies-restarts: rolling-restart",
-    ],
+      "Its readiness depends only on what the consensus has committed, which need not yet include its deactivation. The node then answers from its old state, which lasted for up to 8 s even if no other node stopped. If the next node stops at once, it can last much longer, and the writes that only one of two copies took can be lost. A simulated rolling restart waits until each node has caught up, so these cells have warnings.",
+    writes: ["qdrant-two-nodes: rolling-restart", "qdrant-three-nodes: rolling-restart"],
     searches: [
       "qdrant-two-nodes: rolling-restart",
       "qdrant-three-nodes: rolling-restart",
@@ -151,9 +147,15 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     ],
   },
   {
+    title: "One rolling restart of three Qdrant copies stopped writes for 25 s",
+    explanation:
+      "The cause is not known. The last node took about 30 s to shut down, and the rig refused the two runs beside this one as overloaded. The other two recorded runs paused for 1.5 s.",
+    writes: ["qdrant-three-copies-restarts: rolling-restart"],
+  },
+  {
     title: "A long isolation of three copies fails no search, but misses most items",
     explanation:
-      "Every real node had every shard, and answered all its searches. The isolated node lacked 55% of the items, against a simulated 18%, because eight in ten of the rig's writes add an item. Its answers also stayed wrong for a second after it had rejoined.",
+      "Every real node had every shard, and answered all its searches. The isolated node lacked 55% of the items, against a simulated 18%, because most of the rig's writes add an item, whereas most simulated writes update one. If it had led Raft, its answers also stayed wrong for a second after it had rejoined, when other clients could reach it.",
     searches: [
       "qdrant-three-copies-long-isolation: leader-isolated, does not lead the controller",
       "qdrant-three-copies-long-isolation: leader-isolated, leads the controller",
@@ -189,6 +191,7 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
       "weaviate-no-repair: follower-then-leader after 7 s, leads the controller",
       "weaviate-two-nodes: leader-crash, does not lead the controller",
       "weaviate-two-nodes: leader-crash, leads the controller",
+      "weaviate-five-nodes: leader-crash, leads the controller",
     ],
   },
   {
@@ -198,7 +201,6 @@ export const KNOWN_MISSES: readonly ExplainedCells[] = [
     searches: [
       "weaviate-shards: disk-loss, does not lead the controller",
       "weaviate-five-nodes: leader-crash, does not lead the controller",
-      "weaviate-five-nodes: leader-crash, leads the controller",
     ],
   },
   {
