@@ -166,7 +166,8 @@ describe("cluster.preset", () => {
     expect(presetLabel(presetNamed("patroni-sync"))).toMatch(
       /^Writes matched real servers in \d+ of \d+ tests used to tune the model\. Searches were not scored$/,
     );
-    expect(presetLabel(presetNamed("cassandra"))).toMatch(/tune the model\. Searches matched in \d+ of \d+$/);
+    expect(presetLabel(presetNamed("cassandra"))).toMatch(/Searches matched in \d+ of \d+, and in \d of 4 new ones$/);
+    expect(presetLabel(presetNamed("patroni"))).toMatch(/\. Searches matched in \d+ of \d+$/);
     const unscored = { ...presetNamed("cassandra"), realScore: undefined };
     expect(presetLabel(unscored)).toBe("Taken from documentation, and not scored against real servers");
     expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
