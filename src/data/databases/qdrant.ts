@@ -111,7 +111,7 @@ const CELL_WARNINGS: readonly WarningRule[] = [
   },
   {
     ...EARLY_READINESS,
-    // This withdraws a figure, which every recorded rolling restart with one shard has confirmed.
+    // This withdraws a figure, and with one shard the replicas agreed again after every recorded rolling restart.
     when: (settings, config) => oneOfTwoAcknowledges(settings, config) && (config.shards?.count ?? 1) > 1,
     error: "agreement",
     text: `In ${SERVER}, the copies of a shard can still differ after a rolling restart that waits only for readiness.`,
