@@ -1,13 +1,13 @@
 /** Says where a cluster's clients send their searches, and what they do if no answer comes. */
 import { plural } from "../../base/formatText.ts";
 import { toMillis, toSeconds } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import {
   anyMayAnswer,
   effectiveReadPolicy,
   forwardsSearches,
   onlyLeaderAnswers,
+  rotatesAllRequests,
   waitsForR,
 } from "../../model/protocol/config/effectiveConfig.ts";
 import type { LoadBalancing } from "../../model/protocol/overload/overload.ts";
@@ -27,7 +27,7 @@ function describeTarget({ cluster, shards, workload }: RunConfig): string {
   const policy = effectiveReadPolicy(cluster);
   const scope = shards === undefined ? "" : " of each shard";
   if (onlyLeaderAnswers(policy)) return `Searches go to ${SEARCH_TARGETS[policy]}${scope}.`;
-  const unsharded = !hasLeader(cluster) && cluster.leaderless?.rotatingClients ? "roundRobin" : workload.loadBalancing;
+  const unsharded = rotatesAllRequests(cluster) ? "roundRobin" : workload.loadBalancing;
   const route = ROUTES[shards?.routing ?? unsharded ?? "nearest"];
   const exception = cluster.controller?.announcesDown ? ", unless it was declared down" : "";
   const forwarding = forwardsSearches(cluster)

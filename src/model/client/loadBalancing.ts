@@ -1,16 +1,16 @@
 /** Chooses the replica that gets a request first. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
-import { onlyLeaderAnswers } from "../protocol/config/effectiveConfig.ts";
+import { onlyLeaderAnswers, rotatesAllRequests } from "../protocol/config/effectiveConfig.ts";
 import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
-import { knownVoters, nextReplica, pickResponsiveReplica, rotatesAllRequests } from "./replicaBackoff.ts";
+import { knownVoters, nextReplica, pickResponsiveReplica } from "./replicaBackoff.ts";
 import { type ClientRequest, readTarget } from "./state.ts";
 import type { ClientStepContext } from "./stepContext.ts";
 
 /** Like a driver with a local data centre, a rotating client with regional quorums stays in its region while it can. */
 export function pickNextReplica({ state, at, config }: ClientStepContext, previous: ReplicaId): ReplicaId {
   const { known, home } = state;
-  const near = rotatesAllRequests(config) ? findQuorumRegion(config.cluster, home)?.replicas : undefined;
+  const near = rotatesAllRequests(config.cluster) ? findQuorumRegion(config.cluster, home)?.replicas : undefined;
   let next = pickResponsiveReplica(known, nextReplica(known, previous), at);
   for (let left = known.length; left > 0 && near?.includes(next) === false; left -= 1)
     next = pickResponsiveReplica(known, nextReplica(known, next), at);
@@ -32,7 +32,7 @@ function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
 export function chooseFirstTarget(context: ClientStepContext, ask: ClientRequest): ReplicaId {
   const { state, at, config } = context;
   if (ask.to !== undefined) return ask.to;
-  if (rotatesAllRequests(config)) return rotate(context);
+  if (rotatesAllRequests(config.cluster)) return rotate(context);
   const atLeader = ask.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
   if (atLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
   const { loadBalancing } = config.workload;

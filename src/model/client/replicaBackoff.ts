@@ -2,8 +2,8 @@
 import { present } from "../../base/assert.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
-import { hasLeader } from "../protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../protocol/config/config.ts";
+import { rotatesAllRequests } from "../protocol/config/effectiveConfig.ts";
 
 /** A client's backoff state for one replica. */
 export interface ReplicaBackoff {
@@ -53,11 +53,6 @@ export function knownVoters(known: readonly ReplicaBackoff[]): readonly ReplicaI
   return known.flatMap(({ isVoter }, slot) => (isVoter ? [replicaId(slot + 1)] : []));
 }
 
-/** With shards, a client stands for the coordinator, and the routing of the shards applies instead. */
-export function rotatesAllRequests({ cluster }: RunConfig): boolean {
-  return cluster.leaderless?.rotatingClients === true && cluster.shard === undefined && !hasLeader(cluster);
-}
-
 /** Records at `at` that a request sent at `askedAt` has timed out. A client that spreads its requests avoids nobody. */
 export function recordTimeout(
   known: readonly ReplicaBackoff[],
@@ -67,7 +62,7 @@ export function recordTimeout(
   config: RunConfig,
 ): void {
   const { silence, loadBalancing = "nearest" } = config.workload;
-  if (loadBalancing !== "nearest" || rotatesAllRequests(config)) return;
+  if (loadBalancing !== "nearest" || rotatesAllRequests(config.cluster)) return;
   const replica = present(known[slotOf(id)], "a replica that was asked");
   if (silence === "constant") {
     replica.until = after(at, INITIAL_BACKOFF);

@@ -90,6 +90,11 @@ export function leaderlessConfigOf({ leaderless }: ClusterConfig): LeaderlessCon
   return leaderless ?? DEFAULT_LEADERLESS;
 }
 
+/** With shards, a client stands for the coordinator, and the routing of the shards applies instead. */
+export function rotatesAllRequests(cluster: ClusterConfig): boolean {
+  return cluster.leaderless?.rotatingClients === true && cluster.shard === undefined && !hasLeader(cluster);
+}
+
 /** True if a leaderless coordinator passes each search to a single replica. */
 export function forwardsSearches(cluster: ClusterConfig): boolean {
   return !hasLeader(cluster) && Boolean(cluster.leaderless?.forwardSearchesFor) && cluster.readQuorum === 1;

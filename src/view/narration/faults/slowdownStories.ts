@@ -3,7 +3,8 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { UserCommand } from "../../../model/protocol/commands.ts";
-import { hasController, hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import { rotatesAllRequests } from "../../../model/protocol/config/effectiveConfig.ts";
 import { estimateSlowLoad } from "../../../model/protocol/faults/slowdown.ts";
 import { roundTrip } from "../../../model/protocol/network/roundTrips.ts";
 import { meetsQuorum } from "../../../model/protocol/replication/quorumRules.ts";
@@ -121,7 +122,7 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
 
 /** Undefined if no client sends its requests to a slow replica. */
 function describeWaitingClients({ health, facts }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
-  if (!hasLeader(health.config) && health.config.leaderless?.rotatingClients)
+  if (rotatesAllRequests(health.config))
     return "Clients rotate over the replicas, so they may wait longer for some answers.";
   const waiting = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
   if (waiting.length === 0) return undefined;

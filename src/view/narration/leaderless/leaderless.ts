@@ -5,7 +5,11 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { toSeconds, ZERO } from "../../../base/units.ts";
-import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
+import {
+  leaderlessConfigOf,
+  rotatesAllRequests,
+  usesRegionalQuorums,
+} from "../../../model/protocol/config/effectiveConfig.ts";
 import { HINT_AFTER, type LeaderlessConfig } from "../../../model/protocol/leaderless/leaderless.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { mayQuorumsShrinkApart } from "../../store/clusterSelectors.ts";
@@ -174,7 +178,7 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
   const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
   // A client that rotates has no replica of its own to leave.
-  const moved = leaderlessConfigOf(config).rotatingClients ? [] : outlooks.filter(({ asksElsewhere }) => asksElsewhere);
+  const moved = rotatesAllRequests(config) ? [] : outlooks.filter(({ asksElsewhere }) => asksElsewhere);
   return {
     explains: "someFailures",
     sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),
