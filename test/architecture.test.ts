@@ -30,11 +30,42 @@ const pagePackages = [
   ...["@base-ui/react", "lucide-react", "@fontsource-variable/inter"],
 ];
 
+/** The folders of data from the bottom up, each with the folders that it imports. */
+const dataFolders: Readonly<Record<string, readonly string[]>> = {
+  formats: [],
+  embeddings: [],
+  wordVectors: ["embeddings"],
+  datasets: ["formats", "embeddings", "wordVectors"],
+  projection: [],
+  texts: ["embeddings", "datasets"],
+  readers: ["formats", "texts"],
+  importing: ["embeddings", "datasets", "texts", "readers"],
+  databases: ["formats"],
+  comparison: ["formats"],
+  classroom: ["datasets"],
+  lessons: [],
+  puzzles: [],
+  scenarios: ["formats", "embeddings", "datasets", "texts", "readers", "importing", "databases", "classroom"],
+  link: ["formats", "classroom", "lessons", "scenarios"],
+};
+
+const dataPackages: Readonly<Record<string, readonly string[]>> = {
+  formats: ["d3-dsv"],
+  projection: ["umap-js"],
+  readers: ["fflate", "d3-dsv", "hyparquet", "hyparquet-compressors", "@uwdata/flechette", "fzstd", "lz4js"],
+  classroom: ["zod"],
+  scenarios: ["zod", "jsonc-parser"],
+  link: ["zod", "fflate"],
+};
+
+const inData = (name: string) => `data/${name}`;
+
 const ui = "view/ui";
 const belowUi = [
   "base",
   protocol,
   "data",
+  "drill",
   "view/names",
   "view/store",
   "view/layout",
@@ -251,20 +282,18 @@ const layers: readonly Layer[] = [
     packages: [],
   },
 
-  {
-    path: "data",
-    layers: ["base", "model"],
-    packages: [
-      ...["zod", "fflate", "d3-dsv", "hyparquet", "hyparquet-compressors", "@uwdata/flechette", "fzstd", "lz4js"],
-      ...["umap-js", "jsonc-parser"],
-    ],
-  },
+  ...Object.entries(dataFolders).map(([folder, imported]) => ({
+    path: inData(folder),
+    layers: ["base", "model", ...imported.map(inData)],
+    packages: dataPackages[folder] ?? [],
+  })),
+  { path: "drill", layers: ["base", "model", "data"], packages: ["zod"] },
   {
     path: "host",
-    layers: ["base", "model", "data"],
+    layers: ["base", "model", "data", "drill"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "host"], packages: ["node:", "string-width"] },
+  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",
@@ -282,10 +311,10 @@ const layers: readonly Layer[] = [
   { path: "view/narration", layers: ["base", protocol, "view/names", "view/store"], packages: [] },
   {
     path: "view/controllers",
-    layers: ["base", protocol, "data", "view/names", "view/store", "view/layout", "view/narration"],
+    layers: ["base", protocol, "data", "drill", "view/names", "view/store", "view/layout", "view/narration"],
     packages: [],
   },
-  { path: "view/storage", layers: ["base", protocol, "data"], packages: ["idb"] },
+  { path: "view/storage", layers: ["base", protocol, "data", "drill"], packages: ["idb"] },
   ...shared.map((path, place) => uiLayer(path, shared.slice(0, place))),
   ...Object.entries(features).map(([feature, imported]) => uiLayer(inUi(feature), [...shared, ...imported.map(inUi)])),
   // The files directly in shell assemble the page, so they may import all of the view.
@@ -311,8 +340,8 @@ const sizeDebts: readonly string[] = [
 ].map(inUi);
 
 const pureFolders = ["base", "model"];
-/** The embeddings in data feed the run hash, so they must also be identical in every engine. */
-const exactFolders = [...pureFolders, "data"];
+/** The embeddings in data and the drill's scripts feed the run hash, so they must also be identical in every engine. */
+const exactFolders = [...pureFolders, "data", "drill"];
 
 /** The replicas implement the quorum rules, and the checkers must not trust them. All other code asks for the rules. */
 const majorityCounters = ["base/ids.ts", `${protocol}/`, "model/replica/", "model/checkers/"];
@@ -346,6 +375,11 @@ describe("the source", () => {
     expect(rowsThatLookUp(features)).toEqual([]);
   });
 
+  it("has a row for each folder of data, which names only folders below it", () => {
+    expect(listFolders("data")).toEqual(Object.keys(dataFolders).toSorted());
+    expect(rowsThatLookUp(dataFolders)).toEqual([]);
+  });
+
   it("has groups in view/ui that import in one direction", () => {
     expect(listFolders(ui)).toEqual(groups.toSorted());
     expect(importsOfHigherGroups(features)).toEqual([]);
@@ -363,7 +397,7 @@ describe("the source", () => {
     expectNone(within(pureFolders).flatMap(({ file, text }) => purityViolations(file, text)));
   });
 
-  it("computes only what every engine computes alike in base, model and data", () => {
+  it("computes only what every engine computes alike in base, model, data and drill", () => {
     expectNone(within(exactFolders).flatMap(({ file, text }) => exactnessViolations(file, text)));
   });
 
@@ -502,8 +536,12 @@ describe("the table of layers", () => {
     ["model/cluster/eventLoop.ts", "../verdict/promises.ts"],
     ["model/cluster/eventLoop.ts", "../../host/session.ts"],
     ["model/vector/search.ts", "d3"],
-    ["data/catalogue.ts", "../view/store/slices.ts"],
-    ["data/catalogue.ts", "react"],
+    ["data/datasets/catalogue.ts", "../../view/store/slices.ts"],
+    ["data/datasets/catalogue.ts", "react"],
+    ["data/datasets/catalogue.ts", "../scenarios/schema.ts"],
+    ["data/databases/qdrant.ts", "../../drill/failureTable.ts"],
+    ["data/looseFile.ts", "../base/units.ts"],
+    ["drill/runDrill.ts", "../host/workerPool.ts"],
     ["host/session.ts", "../view/store/slices.ts"],
     ["host/session.ts", "node:fs"],
     ["cli/run.ts", "../view/store/slices.ts"],

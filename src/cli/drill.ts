@@ -1,10 +1,10 @@
 /** The `drill` command, which runs the standard failures against one or more clusters on all cores. */
 import { formatList } from "../base/formatText.ts";
 import { groupBy } from "../base/groupBy.ts";
-import { removeControlCharacters } from "../data/controlCharacters.ts";
-import { formatDrillMarkdown } from "../data/drill/drillMarkdown.ts";
-import { planDrill } from "../data/drill/drillPlan.ts";
-import type { DrillTable, TrialRunner } from "../data/drill/drillTypes.ts";
+import { removeControlCharacters } from "../data/formats/controlCharacters.ts";
+import { formatDrillMarkdown } from "../drill/drillMarkdown.ts";
+import { planDrill } from "../drill/drillPlan.ts";
+import type { DrillTable, TrialRunner } from "../drill/drillTypes.ts";
 import type { ClusterOrigin } from "./drill/changeFlags.ts";
 import { formatDrillBrief } from "./drill/drillBrief.ts";
 import { buildDrillClusters } from "./drill/drillColumns.ts";

@@ -1,6 +1,6 @@
 /** Embeds a file's texts for a command, and reports on standard error. */
 import { formatCount } from "../base/formatText.ts";
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { describeCutTexts, embedTextFile, type TextFile } from "../data/texts/textFile.ts";
 import { reportProblem } from "./exit.ts";

@@ -1,5 +1,5 @@
 /** The text files that a command has embedded. Its child processes receive them, so that only one loads the model. */
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 
 /** A key identifies the file's bytes, the import options and the embedder. */
 export const embeddedTables = new Map<string, LoadedTable>();

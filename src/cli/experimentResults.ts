@@ -1,5 +1,5 @@
 /** Formats an experiment's results as text, JSON, CSV or Markdown. */
-import { type CsvValue, formatCsv } from "../data/csv.ts";
+import { type CsvValue, formatCsv } from "../data/formats/csv.ts";
 import type { OutputFormat } from "./experimentOptions.ts";
 import type { ExperimentReporter, ReportedCase, ResultTable, Trial } from "./experiments/experiment.ts";
 import { formatMarkdownResult, formatTextTable } from "./resultTable.ts";

@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { registerLoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { lessonNames } from "../data/lessons/catalog.ts";
 import { findLessonFile } from "../data/lessons/lessonIndex.ts";
-import { registerLoadedTable } from "../data/loadedDatasets.ts";
 import { findPuzzleFile, puzzleNames } from "../data/puzzles/puzzles.ts";
 import type { ActionFile } from "../data/scenarios/actions/actionSchema.ts";
 import { builtInNames, builtInScenario } from "../data/scenarios/builtInScenarios.ts";

@@ -1,6 +1,6 @@
 /** Parses flag values. Each parser returns undefined for a missing flag and throws for an invalid value. */
 import type { Micros } from "../base/units.ts";
-import { durationTextProblem, parseDuration } from "../data/scenarios/parsing/duration.ts";
+import { durationTextProblem, parseDuration } from "../data/formats/duration.ts";
 import { InputError } from "./exit.ts";
 
 type RawFlags<Name extends string> = { readonly [Flag in NoInfer<Name>]?: string | undefined };

@@ -3,7 +3,7 @@
 import { present } from "../base/assert.ts";
 import { nameOf } from "../base/ids.ts";
 import { after, type Micros, micros, NEVER, toSeconds, ZERO } from "../base/units.ts";
-import { datasetByName } from "../data/dataset.ts";
+import { datasetByName } from "../data/datasets/dataset.ts";
 import type { ScenarioRun } from "../data/scenarios/scenario.ts";
 import { HostedRun } from "../host/hostedRun.ts";
 import { HostedShardedRun } from "../host/hostedShardedRun.ts";

@@ -1,10 +1,10 @@
 /** The public JavaScript API for Node and browsers: `import { drill, parseScenario, run } from "replicascope"`. */
 import { formatList } from "../base/formatText.ts";
-import { MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
-import { runTrial } from "../data/drill/runTrial.ts";
-import { durationTextProblem, parseDuration } from "../data/scenarios/parsing/duration.ts";
+import { durationTextProblem, parseDuration } from "../data/formats/duration.ts";
 import { parseScenarioText } from "../data/scenarios/parsing/scenarioText.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
+import { MAX_DRILL_SEEDS, planDrill } from "../drill/drillPlan.ts";
+import { runTrial } from "../drill/runTrial.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { createInThreadPool } from "../host/workerPool.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";

@@ -1,5 +1,5 @@
 /** Formats the table of an experiment for a terminal or as Markdown. */
-import { escapeMarkdown, formatMarkdownTable } from "../data/markdown.ts";
+import { escapeMarkdown, formatMarkdownTable } from "../data/formats/markdown.ts";
 import type { ResultTable } from "./experiments/experiment.ts";
 import { layOutTable, measureWidth, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
 

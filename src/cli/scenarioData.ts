@@ -1,15 +1,15 @@
 /** Loads the file of vectors or texts that a scenario names. */
 import { dirname, join, resolve } from "node:path";
-import { readDataFile } from "../data/dataFile.ts";
-import { choicesIn } from "../data/fileChoices.ts";
-import { readImportFile } from "../data/importFile.ts";
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
+import { readDataFile } from "../data/importing/dataFile.ts";
+import { choicesIn } from "../data/importing/fileChoices.ts";
+import { readImportFile } from "../data/importing/importFile.ts";
+import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/importing/savedVectors.ts";
 import {
   describeFileMismatch,
   describeParsingChange,
   describeTextMismatch,
 } from "../data/scenarios/requiredDataFile.ts";
-import { isSavedVectorFile, nameSavedFile, readSavedVectors } from "../data/texts/savedVectors.ts";
 import { EMBEDDERS } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
 import { type EmbedderName, findTextEmbedder, type RequiredDataset } from "../model/protocol/dataset.ts";

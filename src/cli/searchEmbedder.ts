@@ -1,5 +1,5 @@
 /** Finds the embedder with which texts can search a file of vectors. */
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { pickRecognitionSamples, recognizeVectors } from "../data/texts/recognition.ts";
 import { EMBEDDERS, lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
 import type { EmbedderName } from "../model/protocol/dataset.ts";

@@ -1,8 +1,9 @@
 /** Reads the files of `search`, and words their notes and problems in terms of its options. */
-import { readDataFile } from "../data/dataFile.ts";
-import type { DataFileOptions, DataFileResult, ImportResult } from "../data/fileReading.ts";
-import { readImportFile } from "../data/importFile.ts";
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
+import { readDataFile } from "../data/importing/dataFile.ts";
+import type { DataFileOptions, DataFileResult, ImportResult } from "../data/importing/fileReading.ts";
+import { readImportFile } from "../data/importing/importFile.ts";
 import type { ReadProblem, VectorReadOptions } from "../data/readers/vectorTable.ts";
 import { suggestWord } from "../data/scenarios/validation/didYouMean.ts";
 import type { TextFile } from "../data/texts/textFile.ts";

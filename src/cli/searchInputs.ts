@@ -1,5 +1,5 @@
 /** Turns the items and the queries of `search` into vectors. Both are validated before anything is embedded. */
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { EMBEDDERS, hasWords } from "../data/texts/textEmbedder.ts";
 import type { TextFile } from "../data/texts/textFile.ts";
 import type { EmbedderName, FileChoices } from "../model/protocol/dataset.ts";

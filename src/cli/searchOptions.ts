@@ -1,6 +1,6 @@
 /** Reads the command line of `npm run search`. */
 
-import { choicesIn } from "../data/fileChoices.ts";
+import { choicesIn } from "../data/importing/fileChoices.ts";
 import { MAX_ROWS } from "../data/readers/vectorTable.ts";
 import type { EmbedderName, FileChoices, RowSample } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";

@@ -1,5 +1,5 @@
 /** Messages between a command and its child processes. */
-import type { TrialResult, TrialTask } from "../data/drill/drillTypes.ts";
+import type { TrialResult, TrialTask } from "../drill/drillTypes.ts";
 import type { ExperimentFlags, Trial } from "./experiments/experiment.ts";
 
 /** Everything that determines an experiment's results. */

@@ -1,7 +1,7 @@
 /** The child process of `processPool.ts`. It runs jobs until its parent ends it or dies. */
 import { Worker } from "node:worker_threads";
 import { errorMessage } from "../base/formatText.ts";
-import { runTrial } from "../data/drill/runTrial.ts";
+import { runTrial } from "../drill/runTrial.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
 import { receiveEmbeddedTable, type TableMessage } from "./embeddedTables.ts";

@@ -1,5 +1,5 @@
 /** Checks, for `sim`, that a puzzle's scripted solution reaches its goal. */
-import { datasetByName } from "../data/dataset.ts";
+import { datasetByName } from "../data/datasets/dataset.ts";
 import { withoutSolution, withSolution } from "../data/scenarios/lessons/puzzleFile.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { MODEL_VERSION } from "../model/protocol/config/config.ts";

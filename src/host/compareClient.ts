@@ -1,5 +1,5 @@
 /** The main-thread client of the worker that compares runs. */
-import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
+import { copyOfTable, type LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { ComparisonRequest, RunComparison } from "../model/protocol/comparison.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";
 import type { CompareApi, CompareStart } from "./compareService.ts";

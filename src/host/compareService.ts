@@ -1,8 +1,8 @@
 /** The worker side of a comparison. Simulates the runs in time slices and serves their frames for any point in time. */
 import { expose } from "comlink";
 import type { Micros } from "../base/units.ts";
-import { datasetByName } from "../data/dataset.ts";
-import { type LoadedTable, registerLoadedTable } from "../data/loadedDatasets.ts";
+import { datasetByName } from "../data/datasets/dataset.ts";
+import { type LoadedTable, registerLoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { RunComparer } from "../model/history/compareRuns.ts";
 import type {
   ComparedRun,

@@ -1,5 +1,5 @@
 /** The main-thread pool of workers that run the drill's trials. They are the workers that also plan lessons. */
-import type { TrialResult, TrialTask } from "../data/drill/drillTypes.ts";
+import type { TrialResult, TrialTask } from "../drill/drillTypes.ts";
 import { connectPlanWorker } from "./planClient.ts";
 import { WorkerPool } from "./workerPool.ts";
 

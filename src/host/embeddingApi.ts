@@ -1,7 +1,8 @@
 /** Embeds texts inside the file reader's worker, and loads the model when it is first needed. */
+
+import { saveWithVectors } from "../data/importing/savedVectors.ts";
 import type { EmbeddingApi, OnEmbeddingProgress } from "../data/texts/embeddingService.ts";
 import { recognizeVectors } from "../data/texts/recognition.ts";
-import { saveWithVectors } from "../data/texts/savedVectors.ts";
 import { lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { embedTextFile } from "../data/texts/textFile.ts";
 

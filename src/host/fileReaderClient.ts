@@ -1,6 +1,6 @@
 /** The main-thread client of `fileReaderService.ts`. Work is cancelled by terminating its worker. */
 import { proxy } from "comlink";
-import { type ReadFileInWorker, unreadableFileResult } from "../data/fileReading.ts";
+import { type ReadFileInWorker, unreadableFileResult } from "../data/importing/fileReading.ts";
 import type { EmbeddingService } from "../data/texts/embeddingService.ts";
 import type { FileReaderApi } from "./fileReaderService.ts";
 import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";

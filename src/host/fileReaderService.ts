@@ -1,7 +1,7 @@
 /** The worker that parses a user's file and embeds texts. */
 import { expose, transfer } from "comlink";
-import type { DataFileOptions, ImportResult } from "../data/fileReading.ts";
-import { readImportFile } from "../data/importFile.ts";
+import type { DataFileOptions, ImportResult } from "../data/importing/fileReading.ts";
+import { readImportFile } from "../data/importing/importFile.ts";
 import type { EmbeddingApi } from "../data/texts/embeddingService.ts";
 import { createEmbeddingApi } from "./embeddingApi.ts";
 import { findModelProblem, loadMiniLm } from "./modelLoader.ts";

@@ -1,6 +1,6 @@
 /** Loads all-MiniLM-L6-v2 in a worker, from the folder of the page and from nowhere else. */
 import { errorMessage } from "../base/formatText.ts";
-import { digestOfBytes } from "../data/digests.ts";
+import { digestOfBytes } from "../data/datasets/digests.ts";
 import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { downloadBytes, MAX_STALL_MS } from "./boundedDownload.ts";
 import { findKeptFile, keepFiles, type LoadedFile } from "./modelCache.ts";

@@ -5,7 +5,7 @@ import { errorMessage } from "../base/formatText.ts";
 import type { HashText } from "../base/hash.ts";
 import { type ReplicaId, replicaIds } from "../base/ids.ts";
 import { type Micros, ZERO } from "../base/units.ts";
-import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
+import { copyOfTable, type LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { withUserCommand } from "../model/history/script.ts";
 import type { UserCommand } from "../model/protocol/commands.ts";
 import { isImportedDataset } from "../model/protocol/dataset.ts";

@@ -1,6 +1,6 @@
 /** The main-thread client of `planService.ts`. Each request gets its own worker until it completes or is aborted. */
 
-import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
+import { copyOfTable, type LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { MeasureExercises } from "../model/protocol/lessons/classExercise.ts";
 import type { AbortSignalLike, PlanMany, PlanScenes } from "../model/protocol/lessons/lessonScenes.ts";

@@ -6,9 +6,9 @@
 import { expose } from "comlink";
 import { lazyModule } from "../base/lazyModules.ts";
 import type { Micros } from "../base/units.ts";
-import { datasetByName } from "../data/dataset.ts";
-import type { TrialResult, TrialTask } from "../data/drill/drillTypes.ts";
-import { type LoadedTable, registerLoadedTable } from "../data/loadedDatasets.ts";
+import { datasetByName } from "../data/datasets/dataset.ts";
+import { type LoadedTable, registerLoadedTable } from "../data/datasets/loadedDatasets.ts";
+import type { TrialResult, TrialTask } from "../drill/drillTypes.ts";
 import { computeExerciseOutcome } from "../model/history/exerciseOutcome.ts";
 import { planScenes } from "../model/history/scenePlan.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
@@ -23,7 +23,7 @@ import "../model/shards/shardedRun.ts";
 import { installFastestKernel } from "./kernel.ts";
 
 /** The drill compiles scenarios, which lessons need not wait for. */
-const drill = lazyModule(() => import("../data/drill/runTrial.ts"));
+const drill = lazyModule(() => import("../drill/runTrial.ts"));
 
 /** The message that starts the worker. Its port is transferred. */
 export interface PlanStart {

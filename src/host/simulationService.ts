@@ -1,7 +1,7 @@
 /** The simulation worker. It runs the event loop and talks to the replica workers through message ports. */
 import { expose } from "comlink";
 import type { ReplicaId } from "../base/ids.ts";
-import type { LoadedTable } from "../data/loadedDatasets.ts";
+import type { LoadedTable } from "../data/datasets/loadedDatasets.ts";
 import type { RunInputs, SeekDestination } from "../model/protocol/session.ts";
 import { type FrameDelta, FrameDeltaEncoder } from "./frameDelta.ts";
 import { installFastestKernel } from "./kernel.ts";

@@ -1,8 +1,13 @@
 /** Manages the lifetime of datasets in the simulation worker. */
 import { present } from "../base/assert.ts";
 import { lazyModule } from "../base/lazyModules.ts";
-import { getLoadedDataset, type LoadedTable, registerLoadedTable, unloadAllBut } from "../data/loadedDatasets.ts";
-import { getSharedProductsDataset } from "../data/products.ts";
+import {
+  getLoadedDataset,
+  type LoadedTable,
+  registerLoadedTable,
+  unloadAllBut,
+} from "../data/datasets/loadedDatasets.ts";
+import { getSharedProductsDataset } from "../data/datasets/products.ts";
 import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config/config.ts";
 import { type DatasetContent, type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { PortHost } from "./portHost.ts";
@@ -10,7 +15,7 @@ import type { PortHost } from "./portHost.ts";
 type NamedData = Pick<WorkloadConfig, "dataset" | "embedding">;
 
 /** The first picture shows products, so the other built-in datasets are loaded on demand or when idle. */
-const allDatasets = lazyModule(() => import("../data/dataset.ts"));
+const allDatasets = lazyModule(() => import("../data/datasets/dataset.ts"));
 
 /** Loads the code that builds a dataset. After a failure, the next call tries again. */
 export async function loadDatasetCode(name: DatasetName): Promise<void> {

@@ -3,7 +3,7 @@
  * lookahead batching.
  */
 import { after, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";

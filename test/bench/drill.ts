@@ -1,9 +1,10 @@
 /** The failover drill's benchmarks: the presets, the growth with the number of shards, and the gain over another build. */
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as DrillLink from "../../src/data/drill/drillLink.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
+import type * as DrillLink from "../../src/drill/drillLink.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
+import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { type DrillMeasurement, measureDrill } from "./drillPage.ts";
 import { type BenchmarkResult, calibrate } from "./measure.ts";
 import { type BenchmarkServer, buildAndServeApp, serveBuild } from "./servers.ts";
@@ -120,7 +121,8 @@ export function benchmarkDrillGrowth(): Promise<readonly BenchmarkResult[]> {
 /** The checkout at `path` must be built. With 50 shards, only the first seed counts, because that may take minutes. */
 export async function benchmarkDrillAgainst(path: string): Promise<readonly BenchmarkResult[]> {
   // An older version refuses this version's links.
-  const links: typeof DrillLink = await import(pathToFileURL(resolve(path, "src/data/drill/drillLink.ts")).href);
+  const folder = existsSync(resolve(path, "src/drill")) ? "src/drill" : "src/data/drill";
+  const links: typeof DrillLink = await import(pathToFileURL(resolve(path, folder, "drillLink.ts")).href);
   const compare = async (own: string, other: string): Promise<readonly BenchmarkResult[]> => {
     const results: BenchmarkResult[] = [];
     for (const preset of ["opensearch", "patroni", "redis-sentinel", "mongodb", "weaviate"] as const) {

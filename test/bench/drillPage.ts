@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
-import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
-import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
-import { nameClusters } from "../../src/data/drill/setupText.ts";
+import { drillLinkFragment } from "../../src/drill/drillLink.ts";
+import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
+import { nameClusters } from "../../src/drill/setupText.ts";
 import { FALLBACK_NOTICE } from "../../src/host/kernel.ts";
 import { watchProcess, withBrowser } from "./browser.ts";
 import { LEADER_SELECTOR, withPage } from "./pageHelpers.ts";

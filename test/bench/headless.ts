@@ -1,7 +1,7 @@
 /** Measures single-threaded simulation speed, and the overhead of checkers, the recall probe and leaderless mode. */
 import { majorityOf } from "../../src/base/ids.ts";
 import { after, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { createRun } from "../../src/model/history/replay.ts";
 import { combineObservers } from "../../src/model/observers/combineObservers.ts";

@@ -7,7 +7,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { present } from "../../src/base/assert.ts";
 import { type Micros, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
 import { listAcknowledgedItems } from "../../src/model/observers/groundTruth.ts";
 import "../../src/model/shards/shardedRun.ts";

@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import { formatCount } from "../../src/base/formatText.ts";
 import { loadEmbedder } from "../../src/cli/embedders.ts";
 import { findModelFolder } from "../../src/cli/model/modelFolder.ts";
-import { readImportFile } from "../../src/data/importFile.ts";
+import { readImportFile } from "../../src/data/importing/importFile.ts";
 import type { TextEmbedder, TextEmbedding } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
 import { MODEL_FILES } from "../../src/host/modelFiles.ts";

@@ -14,8 +14,8 @@ const LAZY_MODULES = [
   "host/indexReport.ts",
   "model/observers/replication/itemStates.ts",
   "model/observers/leaderless/conflictOutcomes.ts",
-  "data/colours.ts",
-  "data/cssColours.ts",
+  "data/datasets/colours.ts",
+  "data/datasets/cssColours.ts",
   "host/planClient.ts",
   "host/compareClient.ts",
   "host/drillClient.ts",
@@ -50,7 +50,9 @@ describe("the first download", () => {
   const chains = traceFirstDownload();
 
   it("includes indirect imports, such as the product catalogue", () => {
-    expect(chains.get("data/catalogue.ts")).toMatch(/^host\/simulationService\.ts > .+ > data\/catalogue\.ts$/);
+    expect(chains.get("data/datasets/catalogue.ts")).toMatch(
+      /^host\/simulationService\.ts > .+ > data\/datasets\/catalogue\.ts$/,
+    );
   });
 
   it.each(LAZY_MODULES)("does not include %s", (file) => {

@@ -4,7 +4,7 @@ import { millis, seconds } from "../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { readHistory } from "../../src/cli/histories/historyFile.ts";
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
 import { checkHistory } from "../../src/model/checkers/offlineLinearizability.ts";
 import { replay } from "../../src/model/history/replay.ts";

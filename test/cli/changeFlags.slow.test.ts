@@ -5,13 +5,13 @@ import { describeTest, listChangeFlags } from "../../src/cli/drill/changeFlags.t
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
-import { planColumn } from "../../src/data/drill/drillPlan.ts";
-import { configWithoutVectors } from "../../src/data/drill/setupChanges.ts";
-import { applyChange } from "../../src/data/drill/suggestions/applyChange.ts";
-import { listChanges } from "../../src/data/drill/suggestions/listChanges.ts";
-import { listSetArguments } from "../../src/data/drill/suggestions/suggestionText.ts";
-import { compareWithDefaults } from "../../src/data/drill/vendorDefaults.ts";
 import type { SweptSetting } from "../../src/data/scenarios/config/applySettings.ts";
+import { planColumn } from "../../src/drill/drillPlan.ts";
+import { configWithoutVectors } from "../../src/drill/setupChanges.ts";
+import { applyChange } from "../../src/drill/suggestions/applyChange.ts";
+import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
+import { listSetArguments } from "../../src/drill/suggestions/suggestionText.ts";
+import { compareWithDefaults } from "../../src/drill/vendorDefaults.ts";
 
 type Cluster = ReturnType<typeof buildDrillClusters>[number];
 

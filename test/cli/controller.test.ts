@@ -6,7 +6,7 @@ import { runComparisonTrial, summariseComparison } from "../../src/cli/experimen
 import { applySweptSettings, expandCombinations } from "../../src/cli/experiments/parameterSweep.ts";
 import { runScenario } from "../../src/cli/headless.ts";
 import { parseScenario, run as runFile } from "../../src/cli/library.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { startGauges } from "../../src/model/observers/lessons/lessonGauges.ts";
 import { readRequirementValue } from "../../src/model/report/requirementValue.ts";

@@ -11,11 +11,11 @@ import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
 import { type DrillOutcome, executeDrill } from "../../src/cli/drill/executeDrill.ts";
 import { measureWidth } from "../../src/cli/textLayout.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
-import { drawConclusion } from "../../src/data/drill/conclusion.ts";
-import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import { findSuggestions } from "../../src/data/drill/suggestions/findSuggestions.ts";
-import { findRemedyColumn } from "../../src/data/drill/suggestions/remedy.ts";
+import { drawConclusion } from "../../src/drill/conclusion.ts";
+import { formatDrillMarkdown } from "../../src/drill/drillMarkdown.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
+import { findSuggestions } from "../../src/drill/suggestions/findSuggestions.ts";
+import { findRemedyColumn } from "../../src/drill/suggestions/remedy.ts";
 import { caseCount } from "../support/cases.ts";
 import { inlineRunner, planSetups } from "../support/drills.ts";
 

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { type DrillReport, drill } from "../../src/cli/library.ts";
-import { PHASE_WORDING } from "../../src/data/drill/causeWording.ts";
+import { PHASE_WORDING } from "../../src/drill/causeWording.ts";
 import { readRepositoryFile } from "../docs/markdown.ts";
 import { runCommand } from "../support/commandLine.ts";
 

@@ -10,8 +10,8 @@ import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
 import type { DrillClusterReport, DrillFailure } from "../../src/cli/drill/reportTypes.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
-import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { configOfSetup } from "../../src/drill/clusterSetup.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
 
 const BASE = { format: "replicascope-scenario", version: 1 } as const;
 const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-input-"));

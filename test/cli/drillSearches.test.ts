@@ -6,7 +6,7 @@ import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { InputError } from "../../src/cli/exit.ts";
 import { type DrillFailure, type DrillSearches, run } from "../../src/cli/library.ts";
-import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
+import { formatDrillMarkdown } from "../../src/drill/drillMarkdown.ts";
 import { failures, outcome, table } from "./drillSearchesHelpers.ts";
 
 const findFailure = (id: DrillFailure["id"]): DrillFailure =>

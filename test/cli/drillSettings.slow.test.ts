@@ -9,12 +9,12 @@ import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { replacePreset } from "../../src/cli/drill/presetOverride.ts";
 import { presetNamed } from "../../src/data/databases/presets.ts";
-import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
-import { drillLinkFragment, readDrillLink } from "../../src/data/drill/drillLink.ts";
-import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
-import { describeSetup } from "../../src/data/drill/setupChanges.ts";
+import { configOfSetup } from "../../src/drill/clusterSetup.ts";
+import { drillLinkFragment, readDrillLink } from "../../src/drill/drillLink.ts";
+import { formatDrillMarkdown } from "../../src/drill/drillMarkdown.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
+import { runFailureTrial } from "../../src/drill/failureTrial.ts";
+import { describeSetup } from "../../src/drill/setupChanges.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-settings-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -23,7 +23,7 @@ it("declares every file that the public types import", () => {
 });
 
 it("notices a file that is left out", () => {
-  expect(listMissingFiles(FILES.filter((file) => file !== "data/drill/failures.ts"))).toEqual([
-    "data/drill/failures.ts",
+  expect(listMissingFiles(FILES.filter((file) => file !== "data/databases/failures.ts"))).toEqual([
+    "data/databases/failures.ts",
   ]);
 });

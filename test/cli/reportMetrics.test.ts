@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { ZERO } from "../../src/base/units.ts";
 import { runScenario } from "../../src/cli/headless.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { ScenarioRun } from "../../src/data/scenarios/scenario.ts";
 import { RunComparer } from "../../src/model/history/compareRuns.ts";
 import { buildFrame } from "../../src/model/observers/buildFrame.ts";

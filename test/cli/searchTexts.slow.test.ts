@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { saveWithVectors } from "../../src/data/texts/savedVectors.ts";
+import { saveWithVectors } from "../../src/data/importing/savedVectors.ts";
 import { lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";

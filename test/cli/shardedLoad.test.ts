@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { between, toMillis } from "../../src/base/units.ts";
 import { runScenario } from "../../src/cli/headless.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { quantilesOf } from "../../src/model/observers/quantiles.ts";
 import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import { isLongSuite } from "../support/cases.ts";

@@ -6,7 +6,7 @@ import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts"
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";
 import type { Report } from "../../src/cli/publicTypes.ts";
 import { createTraceObserver } from "../../src/cli/trace.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Observer } from "../../src/model/observers/combineObservers.ts";
 import { quantilesOf } from "../../src/model/observers/quantiles.ts";

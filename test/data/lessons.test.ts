@@ -1,7 +1,7 @@
 // Checks the lessons' texts and choices, and that the lesson checker finds a faulty lesson.
 import { describe, expect, it } from "vitest";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
 import { hasRetiredGuess, RETIRED_QUESTIONS } from "../../src/data/lessons/retiredQuestions.ts";

@@ -4,18 +4,18 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { clientId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { readDataFile } from "../../src/data/dataFile.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
-import { linkFragment, readLink } from "../../src/data/link/link.ts";
-import type { RunContent } from "../../src/data/link/runContent.ts";
-import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import {
   getLoadedDataset,
   type LoadedTable,
   registerLoadedTable,
   rowPayload,
   unloadAllBut,
-} from "../../src/data/loadedDatasets.ts";
+} from "../../src/data/datasets/loadedDatasets.ts";
+import { readDataFile } from "../../src/data/importing/dataFile.ts";
+import { linkFragment, readLink } from "../../src/data/link/link.ts";
+import type { RunContent } from "../../src/data/link/runContent.ts";
+import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
 import { inputsDigest, runToScenario, scenarioToInputs } from "../../src/data/scenarios/exportScenario.ts";
 import { describeFileMismatch, withLoadedDataset } from "../../src/data/scenarios/requiredDataFile.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";

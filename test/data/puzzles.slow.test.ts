@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { runSeeds } from "../../src/cli/runSeeds.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { findPuzzleFile, puzzleNames } from "../../src/data/puzzles/puzzles.ts";
 import { withSolution } from "../../src/data/scenarios/lessons/puzzleFile.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";

@@ -1,8 +1,8 @@
 // Measures semantic search quality. In the long suite, it also prints the metrics quoted in the documentation.
 import { beforeAll, describe, expect, it } from "vitest";
 import { assert, present } from "../../src/base/assert.ts";
-import { datasetForWorkload } from "../../src/data/dataset.ts";
-import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
+import { datasetForWorkload } from "../../src/data/datasets/dataset.ts";
+import { embedProduct, embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import questions from "../../src/data/wordVectors/questions.json" with { type: "json" };
 import shop from "../../src/data/wordVectors/shop.json" with { type: "json" };
 import { loadWordTable } from "../../src/data/wordVectors/wordTable.ts";

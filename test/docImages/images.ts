@@ -2,11 +2,11 @@
 // simulated time, so it shows the same state on every machine.
 
 import { expect, type Page } from "@playwright/test";
+import type { FailureId } from "../../src/data/databases/failures.ts";
 import type { PresetName } from "../../src/data/databases/presets.ts";
-import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
-import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../src/data/drill/failures.ts";
-import { nameClusters } from "../../src/data/drill/setupText.ts";
+import { drillLinkFragment } from "../../src/drill/drillLink.ts";
+import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
+import { nameClusters } from "../../src/drill/setupText.ts";
 import {
   causeSiteOutage,
   chooseReplicaAction,

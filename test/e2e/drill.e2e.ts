@@ -2,16 +2,16 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { runScenario } from "../../src/cli/headless.ts";
-import { describeColumn } from "../../src/data/drill/drillAssumptions.ts";
-import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import { describeCell } from "../../src/data/drill/drillText.ts";
-import type { DrillCluster } from "../../src/data/drill/drillTypes.ts";
-import { FAILURES } from "../../src/data/drill/failureTable.ts";
-import { runDrill } from "../../src/data/drill/runDrill.ts";
-import { runTrial } from "../../src/data/drill/runTrial.ts";
-import { describeSearches } from "../../src/data/drill/searches/searchText.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
+import { describeColumn } from "../../src/drill/drillAssumptions.ts";
+import { drillLinkFragment } from "../../src/drill/drillLink.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
+import { describeCell } from "../../src/drill/drillText.ts";
+import type { DrillCluster } from "../../src/drill/drillTypes.ts";
+import { FAILURES } from "../../src/drill/failureTable.ts";
+import { runDrill } from "../../src/drill/runDrill.ts";
+import { runTrial } from "../../src/drill/runTrial.ts";
+import { describeSearches } from "../../src/drill/searches/searchText.ts";
 import { chooseFromMainMenu, goTo, leader, pause, runHash } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";

@@ -1,5 +1,5 @@
 // A built page keeps the drill's results and its selected cell across a reload.
-import { drillLinkFragment, type LinkedCluster } from "../../src/data/drill/drillLink.ts";
+import { drillLinkFragment, type LinkedCluster } from "../../src/drill/drillLink.ts";
 import { expect, test } from "./fixtures.ts";
 
 const CLUSTER: LinkedCluster = {

@@ -2,7 +2,7 @@
 import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
 import { PRESETS, type Preset } from "../../src/data/databases/presets.ts";
-import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
 import { renderEquivalents } from "./equivalentsSection.ts";
 import { formatPresetName, renderPresets } from "./presetSections.ts";
 

@@ -1,10 +1,10 @@
 /** The tables of options in the scenario reference. */
 import * as z from "zod/mini";
 import { type Micros, seconds } from "../../src/base/units.ts";
-import { formatMarkdownTable } from "../../src/data/markdown.ts";
+import { DURATION_PATTERN, serializeDuration } from "../../src/data/formats/duration.ts";
+import { formatMarkdownTable } from "../../src/data/formats/markdown.ts";
 import { listOptionFields, type OptionField } from "../../src/data/scenarios/config/optionFields.ts";
 import type { CodecShape } from "../../src/data/scenarios/parsing/codecs.ts";
-import { DURATION_PATTERN, serializeDuration } from "../../src/data/scenarios/parsing/duration.ts";
 
 function formatBound(bound: Micros): string {
   if (bound % seconds(3_600) === 0) return `${bound / seconds(3_600)} h`;

@@ -4,9 +4,9 @@ import { toSeconds } from "../../src/base/units.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
 import { findFixed, listRows } from "../../src/data/databases/settings/settingTable.ts";
-import { compareWithDefaults } from "../../src/data/drill/vendorDefaults.ts";
-import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
 import { listClientOptions } from "../../src/data/scenarios/databases/presetOptions.ts";
+import { compareWithDefaults } from "../../src/drill/vendorDefaults.ts";
 
 /** The options as `path: value`, so that two presets can be compared. */
 export function listOptions(path: string, value: unknown): readonly string[] {

@@ -1,6 +1,6 @@
 /** Computes where each product lies on the page's map, so that similar products are neighbours. */
 import { createHash, feedFloat, hashText } from "../../src/base/hash.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { StoredProjection } from "../../src/data/projection/productPositions.ts";
 import { measureNeighbourPreservation, NARROW_SPACING, projectTo2d } from "../../src/data/projection/umap.ts";
 import type { ShopEmbedding } from "../../src/model/protocol/config/config.ts";

@@ -1,11 +1,11 @@
 // Copies the figures of the real recordings into the source, where the drill shows them beside its own.
 import { formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
-import type { FailureId } from "../../src/data/drill/failures.ts";
+import type { FailureId } from "../../src/data/databases/failures.ts";
 import { describeOverrides } from "../real/scoring/overrides.ts";
 import { listRecordingNames, readRecording } from "../real/scoring/recording.ts";
 
-export const RECORDED_RUNS = "src/data/drill/recordedRuns.json";
+export const RECORDED_RUNS = "src/drill/recordedRuns.json";
 
 /** The failures in which a version has a defect that a later version's recording no longer shows. */
 const FIXED_DEFECTS: Readonly<Record<string, readonly FailureId[]>> = {

@@ -5,7 +5,7 @@ import { present } from "../../src/base/assert.ts";
 import { capitalize, formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { PRESETS } from "../../src/data/databases/presets.ts";
-import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
 import {
   type Evidence,
   type EvidenceKind,

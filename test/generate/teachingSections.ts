@@ -1,8 +1,8 @@
 /** The tables of the teaching guide. */
 import { capitalize } from "../../src/base/formatText.ts";
+import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
 import { catalogParts } from "../../src/data/lessons/catalog.ts";
 import { suggestedLectures } from "../../src/data/lessons/suggestedLectures.ts";
-import { formatMarkdownTable as formatTable } from "../../src/data/markdown.ts";
 import { loadCatalogRows } from "../../src/view/ui/teaching/catalog/catalogRows.ts";
 import { scheduleLecture } from "../../src/view/ui/teaching/lessons/lectureSchedule.ts";
 

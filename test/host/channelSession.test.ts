@@ -2,7 +2,7 @@
 // `test:all` already covers it with real workers.
 
 import { describe } from "vitest";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { DiagramQueries } from "../../src/host/diagramQueries.ts";
 import { type RealClock, systemClock } from "../../src/host/realClock.ts";

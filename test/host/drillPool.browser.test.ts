@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
-import type { FailureTask } from "../../src/data/drill/drillTypes.ts";
-import { runTrial } from "../../src/data/drill/runTrial.ts";
+import type { FailureTask } from "../../src/drill/drillTypes.ts";
+import { runTrial } from "../../src/drill/runTrial.ts";
 import { openTrialPool } from "../../src/host/drillClient.ts";
 import { WorkerSpy } from "./workerSpy.ts";
 

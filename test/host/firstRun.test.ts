@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { after, millis } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { FrameDeltaDecoder, FrameDeltaEncoder, type RarelyChangedField } from "../../src/host/frameDelta.ts";
 import { HostedSession } from "../../src/host/session.ts";

@@ -1,7 +1,7 @@
 // Tests `hold`, which lessons use to stop a run before it reveals an answer.
 import { expect, it, onTestFinished, vi } from "vitest";
 import { after, micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { InlineHost } from "../support/inlineHost.ts";

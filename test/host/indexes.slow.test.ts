@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { installFastestKernel } from "../../src/host/kernel.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import type { ReplicaHost } from "../../src/host/replicaHost.ts";

@@ -1,5 +1,5 @@
 // Runs the session contract with replicas in the calling thread.
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { describeSessionContract } from "./session.contract.ts";

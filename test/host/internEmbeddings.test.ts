@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import { internEmbeddings } from "../../src/host/internEmbeddings.ts";
 import { replay } from "../../src/model/history/replay.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { clientId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { MAX_RECORDED_OPERATIONS } from "../../src/model/protocol/guarantees/itemHistory.ts";
 import { compileInputs } from "../support/compileInputs.ts";

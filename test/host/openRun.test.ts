@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../src/base/ids.ts";
 import { micros, seconds, ZERO } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";

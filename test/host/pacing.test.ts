@@ -1,7 +1,7 @@
 // Tests a session's playback against a manual clock.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { after, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { RealClock } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";

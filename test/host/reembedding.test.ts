@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { clientIds } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName, datasetForWorkload } from "../../src/data/dataset.ts";
+import { datasetByName, datasetForWorkload } from "../../src/data/datasets/dataset.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION, type ShopEmbedding } from "../../src/model/protocol/config/config.ts";

@@ -2,7 +2,7 @@
 
 import { type Address, CONTROLLER, clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";

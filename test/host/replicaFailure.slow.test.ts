@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { InvariantError } from "../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { PortHost, type WorkerPort, type WorkerProvider } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";

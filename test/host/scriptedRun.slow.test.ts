@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { runScenario } from "../../src/cli/headless.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { contentFromLink, contentToShare } from "../../src/data/link/sharing.ts";
 import { markAllScripted } from "../../src/data/scenarios/actions/scriptedCommands.ts";
 import { loadBuiltInScenario } from "../../src/data/scenarios/loadBuiltIn.ts";

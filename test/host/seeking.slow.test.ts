@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { after, micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { after, type Micros, micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { ControllableSession } from "../../src/host/sessionTypes.ts";
 import { replay } from "../../src/model/history/replay.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { compileInputs } from "../support/compileInputs.ts";

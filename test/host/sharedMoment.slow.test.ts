@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { createPausedRunContent, type RunContent } from "../../src/data/link/runContent.ts";
 import { contentFromLink, contentToShare } from "../../src/data/link/sharing.ts";
 import { replay } from "../../src/model/history/replay.ts";

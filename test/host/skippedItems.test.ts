@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import { isMissedByIndex } from "../../src/view/store/search/searchTable.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { replicaIds } from "../../src/base/ids.ts";
 import { NEVER, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { findStep } from "../../src/host/stepSearch.ts";
 import { capturePosition, type Run } from "../../src/model/cluster/run.ts";

@@ -1,7 +1,7 @@
 // Checks that flipping one bit in a message between the event loop and a replica changes the run hash.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type Micros, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/search/searchTable.ts";

@@ -1,7 +1,12 @@
 // Checks that the simulation worker keeps imported vectors only while an open or opening run needs them.
 import { afterEach, describe, expect, it } from "vitest";
-import { datasetByName } from "../../src/data/dataset.ts";
-import { getLoadedDataset, isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../src/data/loadedDatasets.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import {
+  getLoadedDataset,
+  isDatasetInMemory,
+  type LoadedTable,
+  unloadAllBut,
+} from "../../src/data/datasets/loadedDatasets.ts";
 import { loadDatasetCode, WorkerDatasets } from "../../src/host/workerDatasets.ts";
 import { readVectorTable, sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 

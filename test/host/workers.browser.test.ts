@@ -4,7 +4,7 @@ import { afterAll, beforeEach, describe, expect, it, onTestFinished } from "vite
 import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { openSession, type PageSession } from "../../src/host/openSession.ts";
 import { PortHost } from "../../src/host/portHost.ts";

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { WriteListReader } from "../../src/host/writeLists.ts";
 import { getShard, type Run } from "../../src/model/cluster/run.ts";

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { createServer, type ViteDevServer } from "vite";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { loadBuiltInScenario } from "../../src/data/scenarios/loadBuiltIn.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { ENGINES, findLaunchSpec, launchBrowser } from "../support/browserEngines.ts";

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { ClassServer, createSecret } from "../../src/cli/classroom/classServer.ts";
 import { createPageServer, readPageFiles } from "../../src/cli/pageServer.ts";
 import type { FollowedRun } from "../../src/data/classroom/classMessages.ts";
-import { whyPhonesCannotFollow } from "../../src/data/classroom/followedRun.ts";
+import { whyPhonesCannotFollow } from "../../src/data/link/followedRun.ts";
 import { loadBuiltInLessons } from "../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { ENGINES, findLaunchSpec, launchBrowser } from "../support/browserEngines.ts";
 import { connectLecturer } from "../support/classroomClients.ts";

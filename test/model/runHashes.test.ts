@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { builtInNames, builtInScenario } from "../../src/data/scenarios/builtInScenarios.ts";
 import type { DefaultsEra } from "../../src/data/scenarios/config/legacyDefaults.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";

@@ -4,7 +4,7 @@ import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { createOrderCommand } from "../../src/data/classroom/phoneOrders.ts";
 import { PHONE_SEARCHES } from "../../src/data/classroom/phoneSearches.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { sketchCluster } from "../../src/phone/run/clusterSketch.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";

@@ -4,7 +4,7 @@ import { present } from "../../src/base/assert.ts";
 import { validateLesson } from "../../src/cli/validateLesson.ts";
 import type { ExercisePress, OfferedExercise, Roster } from "../../src/data/classroom/classMessages.ts";
 import { lecturerRequestSchema } from "../../src/data/classroom/classMessages.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { findLessonFile } from "../../src/data/lessons/lessonIndex.ts";
 import { buildPressReplay, inputsWithPress, toMeasurementPlan } from "../../src/data/scenarios/lessons/exerciseRuns.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";

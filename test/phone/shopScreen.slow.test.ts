@@ -6,7 +6,7 @@ import type { PhoneShopState } from "../../src/data/classroom/classMessages.ts";
 import { MAX_FOLLOWED_LINK_LENGTH, MAX_PHONES } from "../../src/data/classroom/limits.ts";
 import { PHONE_SEARCH_RESULT_COUNT } from "../../src/data/classroom/phoneOrders.ts";
 import { PHONE_SEARCHES } from "../../src/data/classroom/phoneSearches.ts";
-import { embedQuery } from "../../src/data/embedQuery.ts";
+import { embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import known from "../../src/data/wordVectors/questions.json" with { type: "json" };
 import {
   applyRunEvent,

@@ -7,8 +7,8 @@ import { plural } from "../../src/base/formatText.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { listExceededLimits } from "../../src/cli/drill/drillLimits.ts";
 import { runCommand, warn } from "../../src/cli/exit.ts";
-import { removeControlCharacters } from "../../src/data/controlCharacters.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { removeControlCharacters } from "../../src/data/formats/controlCharacters.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
 import { checkNamespaces, checkServers } from "./command/checkSystem.ts";
 import { type Comparison, formatComparisons, toCheckedCluster } from "./command/comparisonText.ts";
 import {

@@ -1,5 +1,5 @@
 // Checks the sentences of a comparison's conclusion against the runs' measures, with its own copy of the documented rule.
-import type { Conclusion } from "../../src/data/comparisonSummary.ts";
+import type { Conclusion } from "../../src/data/comparison/comparisonSummary.ts";
 import type { RunMeasures } from "../../src/model/protocol/comparison.ts";
 import type { RequestCounts } from "../../src/model/protocol/report.ts";
 import type { NamedRun } from "../../src/view/ui/views/compare/runNames.ts";

@@ -1,6 +1,6 @@
 // Chronicles of runs with a controller.
 import { millis, ZERO } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { compileInputs } from "./compileInputs.ts";

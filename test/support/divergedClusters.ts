@@ -3,7 +3,7 @@ import { present } from "../../src/base/assert.ts";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../src/base/rng.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { ConflictRule } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "./leaderlessRuns.ts";

@@ -1,6 +1,6 @@
 /** A pool for the drill's page, whose trials the test releases one by one. */
-import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/data/drill/drillTypes.ts";
-import { runTrial } from "../../src/data/drill/runTrial.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/drill/drillTypes.ts";
+import { runTrial } from "../../src/drill/runTrial.ts";
 import { WorkerPool } from "../../src/host/workerPool.ts";
 
 const results = new Map<string, TrialResult>();

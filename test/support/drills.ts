@@ -1,8 +1,9 @@
 /** Runs drills in the test's thread. */
 
-import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
-import { planDrill } from "../../src/data/drill/drillPlan.ts";
-import { describeCell } from "../../src/data/drill/drillText.ts";
+import type { FailureId } from "../../src/data/databases/failures.ts";
+import { checkSetup } from "../../src/drill/clusterSetup.ts";
+import { planDrill } from "../../src/drill/drillPlan.ts";
+import { describeCell } from "../../src/drill/drillText.ts";
 import type {
   CellResult,
   ClusterSetup,
@@ -12,12 +13,11 @@ import type {
   TrialResult,
   TrialRunner,
   TrialTask,
-} from "../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../src/data/drill/failures.ts";
-import { runDrill } from "../../src/data/drill/runDrill.ts";
-import { runTrial } from "../../src/data/drill/runTrial.ts";
-import { listSearchCounts } from "../../src/data/drill/searches/searchText.ts";
-import { nameClusters } from "../../src/data/drill/setupText.ts";
+} from "../../src/drill/drillTypes.ts";
+import { runDrill } from "../../src/drill/runDrill.ts";
+import { runTrial } from "../../src/drill/runTrial.ts";
+import { listSearchCounts } from "../../src/drill/searches/searchText.ts";
+import { nameClusters } from "../../src/drill/setupText.ts";
 import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
 
 export const inlineRunner: TrialRunner = createInThreadPool(runTrial);

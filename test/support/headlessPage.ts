@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, vi } from "vitest";
 import { seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import { type RealClock, systemClock, yieldToOtherTasks } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";

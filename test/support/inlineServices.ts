@@ -1,8 +1,8 @@
 /** Same-thread versions of the services that the app runs in workers. */
 
-import { datasetByName } from "../../src/data/dataset.ts";
-import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/data/drill/drillTypes.ts";
-import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../src/drill/drillTypes.ts";
+import { runTrial } from "../../src/drill/runTrial.ts";
 import { createCompareApi } from "../../src/host/compareService.ts";
 import { WorkerPool } from "../../src/host/workerPool.ts";
 import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.ts";

@@ -1,7 +1,7 @@
 // Checks a followed item's labels and captions against a replay of its own, which reads the replicas' memory.
 import { present } from "../../src/base/assert.ts";
 import { type Address, isReplica } from "../../src/base/ids.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { countAwaitedReplicas } from "../../src/model/cluster/membership.ts";
 import { getShard } from "../../src/model/cluster/run.ts";
 import type { InFlightMessage } from "../../src/model/cluster/world.ts";

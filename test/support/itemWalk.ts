@@ -3,7 +3,7 @@ import { onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { clientId } from "../../src/base/ids.ts";
 import { after, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import type { StepDirection } from "../../src/model/protocol/steps/steps.ts";

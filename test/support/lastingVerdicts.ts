@@ -1,13 +1,13 @@
 /** Checks that the good news in a drill's cells does not depend on the fault's ending early. */
 
 import { micros, NEVER } from "../../src/base/units.ts";
-import { hasLoss, summarizeCell } from "../../src/data/drill/cellResult.ts";
-import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
-import { listCellTasks } from "../../src/data/drill/drillPlan.ts";
-import { chooseAbsenceWithinLag } from "../../src/data/drill/drillTiming.ts";
-import type { CellResult, DrillColumn, FailureTask } from "../../src/data/drill/drillTypes.ts";
-import { FAILURES } from "../../src/data/drill/failureTable.ts";
-import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
+import { hasLoss, summarizeCell } from "../../src/drill/cellResult.ts";
+import { configOfSetup } from "../../src/drill/clusterSetup.ts";
+import { listCellTasks } from "../../src/drill/drillPlan.ts";
+import { chooseAbsenceWithinLag } from "../../src/drill/drillTiming.ts";
+import type { CellResult, DrillColumn, FailureTask } from "../../src/drill/drillTypes.ts";
+import { FAILURES } from "../../src/drill/failureTable.ts";
+import { runFailureTrial } from "../../src/drill/failureTrial.ts";
 
 const LENGTH_FACTOR = 5;
 

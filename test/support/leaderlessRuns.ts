@@ -2,7 +2,7 @@
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
 import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
 import { attachMonitor, type MonitorOptions, type RunMonitor } from "../../src/model/observers/monitor.ts";

@@ -1,8 +1,8 @@
 // A typical lesson's run, used to measure the length of share links.
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { micros } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
-import { embedQuery } from "../../src/data/embedQuery.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import { embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";

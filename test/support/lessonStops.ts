@@ -1,7 +1,7 @@
 // Helpers for loading a lesson and stepping through it in an in-process session.
 import { onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import {
   createLessonProgress,

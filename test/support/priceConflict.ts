@@ -2,7 +2,7 @@
 import { present } from "../../src/base/assert.ts";
 import { type ClientId, clientId, replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { NO_RATES } from "./divergedClusters.ts";

@@ -1,6 +1,6 @@
 // Clusters of every protocol for the drill's property tests. Their timeouts are short, so that a run is quick.
-import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../src/data/drill/drillTypes.ts";
+import { checkSetup } from "../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
 function pickController(pick: Pick, replicas: number, waitsForFollowers: boolean) {

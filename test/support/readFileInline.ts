@@ -1,7 +1,11 @@
 // Reads a file with the real parsers, asynchronously but without a worker.
 
-import { type ImportResult, type ReadFileInWorker, unreadableFileResult } from "../../src/data/fileReading.ts";
-import { readImportFile } from "../../src/data/importFile.ts";
+import {
+  type ImportResult,
+  type ReadFileInWorker,
+  unreadableFileResult,
+} from "../../src/data/importing/fileReading.ts";
+import { readImportFile } from "../../src/data/importing/importFile.ts";
 
 export const readFileInline: ReadFileInWorker = (file, name, choices, onProgress) => {
   let cancel: () => void = () => undefined;

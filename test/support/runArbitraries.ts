@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { type Address, clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
-import { embedProduct, embedQuery } from "../../src/data/embedQuery.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
+import { embedProduct, embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import {
   isMessageKind,
   MESSAGE_KINDS,

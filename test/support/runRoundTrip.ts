@@ -1,7 +1,7 @@
 // Helpers that save and reopen a run as the app does, without the UI.
 import { onTestFinished } from "vitest";
 import type { Micros } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import type { RunContent } from "../../src/data/link/runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
 import { HostedSession } from "../../src/host/session.ts";

@@ -1,6 +1,7 @@
 // Generates files for import tests: by default 100 vectors in ten clusters, with awkward Unicode texts.
-import { readDataFile } from "../../src/data/dataFile.ts";
-import type { LoadedTable } from "../../src/data/loadedDatasets.ts";
+
+import type { LoadedTable } from "../../src/data/datasets/loadedDatasets.ts";
+import { readDataFile } from "../../src/data/importing/dataFile.ts";
 
 const WORDS = [
   "größe",

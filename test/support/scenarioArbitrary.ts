@@ -1,6 +1,6 @@
 // A fast-check arbitrary for scenario files, with or without shards and with or without a leader.
 import fc from "fast-check";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { DEFAULT_RULES } from "../../src/model/protocol/config/config.ts";
 
 const REPLICAS = 5;

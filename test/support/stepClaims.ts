@@ -1,7 +1,7 @@
 // Checks each sentence of a step's caption against a separate replay, which shares no code with the step tracer.
 import { present } from "../../src/base/assert.ts";
 import { type Address, CONTROLLER, isReplica, nameOf, slotOf } from "../../src/base/ids.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { hasLog } from "../../src/model/cluster/replicaRuntime.ts";
 import { getShard, type Run } from "../../src/model/cluster/run.ts";
 import { ChronicleRecorder } from "../../src/model/history/chronicleRecorder.ts";

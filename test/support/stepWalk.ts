@@ -1,7 +1,7 @@
 // Steps through a whole cluster in a real session, as the page does.
 import { onTestFinished } from "vitest";
 import { after, millis, seconds } from "../../src/base/units.ts";
-import { datasetByName } from "../../src/data/dataset.ts";
+import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import type { StepDirection } from "../../src/model/protocol/steps/steps.ts";

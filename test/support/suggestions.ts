@@ -1,10 +1,10 @@
 /** Finds a drill's suggestions in the test's thread. */
 import { present } from "../../src/base/assert.ts";
-import { planColumn } from "../../src/data/drill/drillPlan.ts";
-import type { ClusterSetup, TrialResult, TrialRunner } from "../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../src/data/drill/failures.ts";
-import { findSuggestions } from "../../src/data/drill/suggestions/findSuggestions.ts";
-import { describeGain, describePrice, listSetArguments } from "../../src/data/drill/suggestions/suggestionText.ts";
+import type { FailureId } from "../../src/data/databases/failures.ts";
+import { planColumn } from "../../src/drill/drillPlan.ts";
+import type { ClusterSetup, TrialResult, TrialRunner } from "../../src/drill/drillTypes.ts";
+import { findSuggestions } from "../../src/drill/suggestions/findSuggestions.ts";
+import { describeGain, describePrice, listSetArguments } from "../../src/drill/suggestions/suggestionText.ts";
 import { inlineRunner } from "./drills.ts";
 
 const results = new Map<string, Promise<TrialResult>>();

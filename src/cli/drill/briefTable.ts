@@ -2,12 +2,12 @@
 import { capitalize } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import { type CellWarning, concernsSearches, type WarnedError } from "../../data/databases/cellWarnings.ts";
-import { describeCell } from "../../data/drill/drillText.ts";
-import type { DrillCell, DrillColumn } from "../../data/drill/drillTypes.ts";
-import { isConfirmed, listRealFindings } from "../../data/drill/realFindings.ts";
-import { describeSearches } from "../../data/drill/searches/searchText.ts";
-import { listFailureRows, type Phrase, type Side } from "../../data/drill/textTable.ts";
-import { listCellWarnings } from "../../data/drill/warnedResults.ts";
+import { describeCell } from "../../drill/drillText.ts";
+import type { DrillCell, DrillColumn } from "../../drill/drillTypes.ts";
+import { isConfirmed, listRealFindings } from "../../drill/realFindings.ts";
+import { describeSearches } from "../../drill/searches/searchText.ts";
+import { listFailureRows, type Phrase, type Side } from "../../drill/textTable.ts";
+import { listCellWarnings } from "../../drill/warnedResults.ts";
 import { layOutClusters, layOutCompactly } from "./tableLayout.ts";
 
 const GRAVEST_FIRST: readonly WarnedError[] = ["loss", "recovery", "answers", "agreement", "searches", "time"];

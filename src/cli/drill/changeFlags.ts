@@ -1,13 +1,13 @@
 /** Spells a change as a complete list of `--set` flags, because the command refuses an option that is given twice. */
 import { deepEqual } from "../../base/equality.ts";
 import { readSettings } from "../../data/databases/settings/settingTable.ts";
-import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
-import { listSetFlags } from "../../data/drill/explanationText.ts";
-import { configWithoutVectors, presetOfSetup } from "../../data/drill/setupChanges.ts";
-import { applyChange } from "../../data/drill/suggestions/applyChange.ts";
 import type { SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { nameOption } from "../../data/scenarios/databases/nodeCount.ts";
 import { AssignmentError, findSettingName, splitKey } from "../../data/scenarios/databases/settingOverrides.ts";
+import type { ClusterSetup } from "../../drill/drillTypes.ts";
+import { listSetFlags } from "../../drill/explanationText.ts";
+import { configWithoutVectors, presetOfSetup } from "../../drill/setupChanges.ts";
+import { applyChange } from "../../drill/suggestions/applyChange.ts";
 import { identifyOption } from "../experiments/parameterSweep.ts";
 
 type Settings = readonly SweptSetting[];

@@ -1,22 +1,22 @@
 /** The drill's default output: what was tested, the worst result, the remedy, the table, and how far to trust it. */
 import { formatList, plural } from "../../base/formatText.ts";
-import { drawConclusion } from "../../data/drill/conclusion.ts";
-import { describeColumn, listKeyAssumptions } from "../../data/drill/drillAssumptions.ts";
-import { listVerdicts } from "../../data/drill/drillHeadline.ts";
-import type { DrillColumn } from "../../data/drill/drillTypes.ts";
-import { explainChanges } from "../../data/drill/explanationText.ts";
-import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
-import { listRealFindings } from "../../data/drill/realFindings.ts";
-import { presetOfSetup } from "../../data/drill/setupChanges.ts";
-import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
-import { describeOtherLosses, UNTESTED_REMEDY } from "../../data/drill/suggestions/remedy.ts";
+import { drawConclusion } from "../../drill/conclusion.ts";
+import { describeColumn, listKeyAssumptions } from "../../drill/drillAssumptions.ts";
+import { listVerdicts } from "../../drill/drillHeadline.ts";
+import type { DrillColumn } from "../../drill/drillTypes.ts";
+import { explainChanges } from "../../drill/explanationText.ts";
+import { describeLossSearch } from "../../drill/lossSearchText.ts";
+import { listRealFindings } from "../../drill/realFindings.ts";
+import { presetOfSetup } from "../../drill/setupChanges.ts";
+import { nameSetup, nameSystem } from "../../drill/setupText.ts";
+import { describeOtherLosses, UNTESTED_REMEDY } from "../../drill/suggestions/remedy.ts";
 import {
   describeGain,
   describeNoSuggestion,
   describePrice,
   formatChange,
-} from "../../data/drill/suggestions/suggestionText.ts";
-import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
+} from "../../drill/suggestions/suggestionText.ts";
+import { compareWithDefaults } from "../../drill/vendorDefaults.ts";
 import { padToWidth, TEXT_COLUMNS } from "../textLayout.ts";
 import { formatWarnings, layOutBriefTable, listDistinctWarnings, OMITTED_MARK } from "./briefTable.ts";
 import { type ClusterOrigin, describeTest } from "./changeFlags.ts";

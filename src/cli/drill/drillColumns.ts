@@ -1,10 +1,10 @@
 /** Builds the clusters that the command line asks for: every combination of the presets and the `--set` values. */
 import { present } from "../../base/assert.ts";
-import { checkSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
-import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
 import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { withWorkloadSection } from "../../data/scenarios/config/defaults.ts";
+import { checkSetup, scenarioOfSetup } from "../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../drill/drillTypes.ts";
+import { nameSetup, nameSystem } from "../../drill/setupText.ts";
 import { InputError } from "../exit.ts";
 import { applySweptSettings } from "../experiments/parameterSweep.ts";
 import { shortenOptions } from "../experiments/shortLabels.ts";

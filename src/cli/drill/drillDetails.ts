@@ -1,19 +1,19 @@
 /** The output of `--details`: every note, warning, assumption and cause. */
 
-import { removeControlCharacters } from "../../data/controlCharacters.ts";
-import { drawConclusion } from "../../data/drill/conclusion.ts";
+import { removeControlCharacters } from "../../data/formats/controlCharacters.ts";
+import { drawConclusion } from "../../drill/conclusion.ts";
 import {
   DIFFERENCES_TITLE,
   describeColumn,
   describeMethod,
   listColumnSentences,
-} from "../../data/drill/drillAssumptions.ts";
-import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
-import type { DrillColumn } from "../../data/drill/drillTypes.ts";
-import { listExplanations, type TextSection } from "../../data/drill/explanationText.ts";
-import { describeLossSearch } from "../../data/drill/lossSearchText.ts";
-import { listFailureRows } from "../../data/drill/textTable.ts";
-import { compareWithDefaults } from "../../data/drill/vendorDefaults.ts";
+} from "../../drill/drillAssumptions.ts";
+import { summarizeDrill } from "../../drill/drillHeadline.ts";
+import type { DrillColumn } from "../../drill/drillTypes.ts";
+import { listExplanations, type TextSection } from "../../drill/explanationText.ts";
+import { describeLossSearch } from "../../drill/lossSearchText.ts";
+import { listFailureRows } from "../../drill/textTable.ts";
+import { compareWithDefaults } from "../../drill/vendorDefaults.ts";
 import { TEXT_COLUMNS } from "../textLayout.ts";
 import { type ClusterOrigin, describeTest } from "./changeFlags.ts";
 import type { DrillOutcome } from "./executeDrill.ts";

@@ -2,7 +2,7 @@
 
 import { plural } from "../../base/formatText.ts";
 import { type Micros, toSeconds } from "../../base/units.ts";
-import { FAILURES } from "../../data/drill/failureTable.ts";
+import { FAILURES } from "../../drill/failureTable.ts";
 import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillOpenRange, DrillReport, DrillSearches } from "./reportTypes.ts";
 

@@ -1,15 +1,15 @@
 /** Reads the command line of `npm run drill`. */
 import { groupBy } from "../../base/groupBy.ts";
 import type { Micros } from "../../base/units.ts";
+import { FAILURE_IDS, type FailureId } from "../../data/databases/failures.ts";
 import { PRESETS, type Preset, presetNamed } from "../../data/databases/presets.ts";
-import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, MAX_SHARDS_FOR_DEFAULT_SEEDS } from "../../data/drill/drillPlan.ts";
-import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
-import { MAX_SHARDS_FOR_REMEDY } from "../../data/drill/suggestions/remedy.ts";
 import type { SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { ACCEPTED_PRESETS, adviseOnPreset } from "../../data/scenarios/databases/presetName.ts";
 import { listSettingNames } from "../../data/scenarios/databases/settingNames.ts";
 import { splitKey } from "../../data/scenarios/databases/settingOverrides.ts";
 import { formatSuggestion, suggestWord } from "../../data/scenarios/validation/didYouMean.ts";
+import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, MAX_SHARDS_FOR_DEFAULT_SEEDS } from "../../drill/drillPlan.ts";
+import { MAX_SHARDS_FOR_REMEDY } from "../../drill/suggestions/remedy.ts";
 import { InputError } from "../exit.ts";
 import { expandCombinations } from "../experiments/parameterSweep.ts";
 import { parseDigitsFlag, parseDurationFlag } from "../flags.ts";

@@ -2,24 +2,19 @@
 
 import { assert, present } from "../../base/assert.ts";
 import { toSeconds } from "../../base/units.ts";
-import { describeCause, explainTrial } from "../../data/drill/causeText.ts";
-import { describeColumn, describeMethod } from "../../data/drill/drillAssumptions.ts";
-import { describeCell } from "../../data/drill/drillText.ts";
-import type { CellResult, DrillCell, DrillColumn, LossSearch } from "../../data/drill/drillTypes.ts";
-import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
-import type { FailureId } from "../../data/drill/failures.ts";
-import { listRealFindings } from "../../data/drill/realFindings.ts";
-import { describeRecordedRuns } from "../../data/drill/recordedRuns.ts";
-import { listSearchCounts } from "../../data/drill/searches/searchText.ts";
-import { findResult } from "../../data/drill/suggestions/compareCells.ts";
-import {
-  describeGain,
-  describePrice,
-  formatChange,
-  listSetArguments,
-} from "../../data/drill/suggestions/suggestionText.ts";
-import type { Suggestion } from "../../data/drill/suggestions/suggestionTypes.ts";
-import { listCellWarnings } from "../../data/drill/warnedResults.ts";
+import type { FailureId } from "../../data/databases/failures.ts";
+import { describeCause, explainTrial } from "../../drill/causeText.ts";
+import { describeColumn, describeMethod } from "../../drill/drillAssumptions.ts";
+import { describeCell } from "../../drill/drillText.ts";
+import type { CellResult, DrillCell, DrillColumn, LossSearch } from "../../drill/drillTypes.ts";
+import type { ColumnSuggestions } from "../../drill/explanationText.ts";
+import { listRealFindings } from "../../drill/realFindings.ts";
+import { describeRecordedRuns } from "../../drill/recordedRuns.ts";
+import { listSearchCounts } from "../../drill/searches/searchText.ts";
+import { findResult } from "../../drill/suggestions/compareCells.ts";
+import { describeGain, describePrice, formatChange, listSetArguments } from "../../drill/suggestions/suggestionText.ts";
+import type { Suggestion } from "../../drill/suggestions/suggestionTypes.ts";
+import { listCellWarnings } from "../../drill/warnedResults.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 import type {
   DrillCase,

@@ -1,16 +1,16 @@
 /** Computes a drill's table, and then its suggestions and the searches for a lost write. The command and the library share it. */
 import { LruCache } from "../../base/lruCache.ts";
-import type { DrillColumn, DrillTable, LossSearch, TrialResult, TrialRunner } from "../../data/drill/drillTypes.ts";
-import type { ColumnSuggestions } from "../../data/drill/explanationText.ts";
-import type { FailureId } from "../../data/drill/failures.ts";
-import { findShortestLoss } from "../../data/drill/lossSearch.ts";
-import { formatSearchProgress } from "../../data/drill/lossSearchText.ts";
-import { runDrill } from "../../data/drill/runDrill.ts";
-import { isBadCell } from "../../data/drill/suggestions/compareCells.ts";
-import { findSuggestions } from "../../data/drill/suggestions/findSuggestions.ts";
-import { findRemedy, findRemedyColumn } from "../../data/drill/suggestions/remedy.ts";
-import type { SuggestionSearch } from "../../data/drill/suggestions/suggestionTypes.ts";
-import { findWorstFailure } from "../../data/drill/worstFailure.ts";
+import type { FailureId } from "../../data/databases/failures.ts";
+import type { DrillColumn, DrillTable, LossSearch, TrialResult, TrialRunner } from "../../drill/drillTypes.ts";
+import type { ColumnSuggestions } from "../../drill/explanationText.ts";
+import { findShortestLoss } from "../../drill/lossSearch.ts";
+import { formatSearchProgress } from "../../drill/lossSearchText.ts";
+import { runDrill } from "../../drill/runDrill.ts";
+import { isBadCell } from "../../drill/suggestions/compareCells.ts";
+import { findSuggestions } from "../../drill/suggestions/findSuggestions.ts";
+import { findRemedy, findRemedyColumn } from "../../drill/suggestions/remedy.ts";
+import type { SuggestionSearch } from "../../drill/suggestions/suggestionTypes.ts";
+import { findWorstFailure } from "../../drill/worstFailure.ts";
 
 /** Enough for every change of one cluster with dozens of seeds. A result takes a few kB. */
 const MAX_REMEMBERED_TRIALS = 20_000;

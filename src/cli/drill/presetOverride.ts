@@ -3,11 +3,11 @@
 import { formatList } from "../../base/formatText.ts";
 import type { Preset } from "../../data/databases/presets.ts";
 import { findRow } from "../../data/databases/settings/settingTable.ts";
-import { configOfSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
 import { readOption, withoutOptions } from "../../data/scenarios/config/optionPaths.ts";
 import { expandSettings } from "../../data/scenarios/databases/databaseSettings.ts";
 import { CLIENT_OPTIONS, findAppliedPreset } from "../../data/scenarios/databases/presetOptions.ts";
+import { configOfSetup, scenarioOfSetup } from "../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../drill/drillTypes.ts";
 
 /** The options of `cluster` that describe the deployment and its hardware rather than the database. */
 const DEPLOYMENT_OPTIONS: ReadonlySet<string> = new Set<keyof NonNullable<ClusterSetup["cluster"]>>([

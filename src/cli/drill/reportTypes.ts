@@ -1,6 +1,6 @@
 /** The public result of a drill, as `drill --json` prints it and the library returns it. */
-import type { FailureId } from "../../data/drill/failures.ts";
-import type { AnswerFlaws, MemberSpan, SearchCauses } from "../../data/drill/searches/searchTypes.ts";
+import type { FailureId } from "../../data/databases/failures.ts";
+import type { AnswerFlaws, MemberSpan, SearchCauses } from "../../drill/searches/searchTypes.ts";
 import type { PhaseKind } from "../../model/protocol/requests/causes.ts";
 import type { Scenario } from "../scenarioFile.ts";
 

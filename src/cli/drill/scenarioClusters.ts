@@ -1,11 +1,11 @@
 /** Takes the clusters of a drill from scenario files. The command and the library share it. */
 import { present } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
-import { checkSetup } from "../../data/drill/clusterSetup.ts";
-import type { DrillCluster } from "../../data/drill/drillTypes.ts";
-import { chooseDistinctName, nameClusters } from "../../data/drill/setupText.ts";
 import type { ScenarioResult } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
+import { checkSetup } from "../../drill/clusterSetup.ts";
+import type { DrillCluster } from "../../drill/drillTypes.ts";
+import { chooseDistinctName, nameClusters } from "../../drill/setupText.ts";
 
 /** Each cluster takes seconds or minutes, so a mistyped sweep must not start hundreds of them. */
 export const MAX_CLUSTERS = 12;

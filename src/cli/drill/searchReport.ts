@@ -1,6 +1,6 @@
 /** Converts what a failure did to searches to its public form. */
 import { between, type Micros, toSeconds } from "../../base/units.ts";
-import type { CellResult, Range } from "../../data/drill/drillTypes.ts";
+import type { CellResult, Range } from "../../drill/drillTypes.ts";
 import type { DrillOpenRange, DrillSearches } from "./reportTypes.ts";
 
 function reportRange({ min, max }: Range): DrillOpenRange {

@@ -1,7 +1,7 @@
 /** Lays out the drill's table for a terminal. */
-import { removeControlCharacters } from "../../data/controlCharacters.ts";
-import type { DrillColumn } from "../../data/drill/drillTypes.ts";
-import type { FailureRows } from "../../data/drill/textTable.ts";
+import { removeControlCharacters } from "../../data/formats/controlCharacters.ts";
+import type { DrillColumn } from "../../drill/drillTypes.ts";
+import type { FailureRows } from "../../drill/textTable.ts";
 import { measureWidth, padToWidth, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 
 /** More clusters are printed in several tables. */

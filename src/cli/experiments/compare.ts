@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
-import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparisonSummary.ts";
+import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparison/comparisonSummary.ts";
 import { formatSweptValue, type SweptSetting } from "../../data/scenarios/config/applySettings.ts";
 import { scenarioDataFile } from "../../data/scenarios/requiredDataFile.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";

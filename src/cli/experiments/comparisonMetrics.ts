@@ -1,8 +1,8 @@
 /** Measures each run of `experiment compare`, aggregates the metrics over seeds, and selects those that the conclusion weighs. */
 
 import { toSeconds } from "../../base/units.ts";
-import { type ComparedCase, computeShare, type Figures } from "../../data/comparisonConcerns.ts";
-import { type DataLossRisk, dataLossRisk } from "../../data/dataLossRisk.ts";
+import { type ComparedCase, computeShare, type Figures } from "../../data/comparison/comparisonConcerns.ts";
+import { type DataLossRisk, dataLossRisk } from "../../data/comparison/dataLossRisk.ts";
 import type { ScenarioRun } from "../../data/scenarios/scenario.ts";
 import { currentClusterConfig } from "../../model/cluster/membership.ts";
 import { type Histogram, quantileOf, quantilesOf, toHistogram } from "../../model/observers/quantiles.ts";

@@ -1,9 +1,9 @@
 /** The table of `experiment compare`: one row for each measure, and one column for each combination of options. */
 import { formatCount } from "../../base/formatText.ts";
-import { computeShare } from "../../data/comparisonConcerns.ts";
-import { type Conclusion, formatFindings } from "../../data/comparisonSummary.ts";
-import { formatFileSize } from "../../data/fileSize.ts";
-import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../data/metricText.ts";
+import { computeShare } from "../../data/comparison/comparisonConcerns.ts";
+import { type Conclusion, formatFindings } from "../../data/comparison/comparisonSummary.ts";
+import { formatFileSize } from "../../data/formats/fileSize.ts";
+import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../data/formats/metricText.ts";
 import { summariseComparison } from "./comparisonMetrics.ts";
 import type { ResultTable, Trial } from "./experiment.ts";
 import type { ShortOption } from "./shortLabels.ts";

@@ -4,7 +4,7 @@ import { formatCount, formatPercent } from "../../base/formatText.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
 import { after, between, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import { InlineRun } from "../../model/cluster/inlineRun.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";

@@ -6,7 +6,7 @@
 import { replicaId } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
 import { after, micros, millis, seconds } from "../../base/units.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../../model/observers/monitor.ts";
 import { countWriteOutcomes } from "../../model/observers/requests/requestFigures.ts";

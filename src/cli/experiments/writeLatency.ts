@@ -1,7 +1,7 @@
 /** Measures write latency by mode and write quorum, with near and distant followers. */
 import { replicaId } from "../../base/ids.ts";
 import { millis, seconds, toMillis } from "../../base/units.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import { InlineRun } from "../../model/cluster/inlineRun.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
 import { RunLatencies } from "../../model/observers/requests/latencies.ts";

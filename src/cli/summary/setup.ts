@@ -1,8 +1,8 @@
 /** The part of a summary that restates the scenario: its cluster, workload and actions. */
 
 import { formatList } from "../../base/formatText.ts";
+import { parseDuration } from "../../data/formats/duration.ts";
 import type { ActionFile } from "../../data/scenarios/actions/actionSchema.ts";
-import { parseDuration } from "../../data/scenarios/parsing/duration.ts";
 import { hasController, hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import type { FoundScenario } from "../findScenario.ts";

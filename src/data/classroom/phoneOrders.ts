@@ -2,7 +2,7 @@
 import { type ClientId, clientId } from "../../base/ids.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
-import { datasetForWorkload } from "../dataset.ts";
+import { datasetForWorkload } from "../datasets/dataset.ts";
 
 export const PHONE_SEARCH_RESULT_COUNT = 5;
 

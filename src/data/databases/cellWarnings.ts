@@ -2,7 +2,7 @@
 import { formatList } from "../../base/formatText.ts";
 import { groupBy } from "../../base/groupBy.ts";
 import type { PhaseKind } from "../../model/protocol/requests/causes.ts";
-import type { FailureId } from "../drill/failures.ts";
+import type { FailureId } from "./failures.ts";
 import type { MappedConfig, SettingValues } from "./settings/settingTable.ts";
 
 /** The part of a cell's result that can be too optimistic. Only "agreement" changes a figure: it makes that time endless. */

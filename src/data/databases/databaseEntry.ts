@@ -7,8 +7,8 @@ import type { LeaderlessConfig } from "../../model/protocol/leaderless/leaderles
 import type { MetadataConfig } from "../../model/protocol/leaderless/metadata.ts";
 import type { ClientLoadOptions } from "../../model/protocol/overload/overload.ts";
 import type { Routing } from "../../model/protocol/shards/shards.ts";
-import type { FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
+import type { FailureId } from "./failures.ts";
 import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 
 /**

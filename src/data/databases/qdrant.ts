@@ -1,8 +1,8 @@
 import { millis } from "../../base/units.ts";
 import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
-import { FAILURE_IDS, type FailureId } from "../drill/failures.ts";
 import type { WarningRule } from "./cellWarnings.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+import { FAILURE_IDS, type FailureId } from "./failures.ts";
 import { PARTIAL_WRITES, QDRANT_SETTINGS } from "./settings/qdrant.ts";
 
 const SERVER = "Qdrant 1.18.3";

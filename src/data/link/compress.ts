@@ -3,7 +3,7 @@
  * memory.
  */
 import { deflateSync, Inflate } from "fflate";
-import { concatBytes } from "../concatBytes.ts";
+import { concatBytes } from "../../base/concatBytes.ts";
 
 /** Common substrings of run documents, most frequent last. Changing them requires a new link format version. */
 const DICTIONARY = [

@@ -2,8 +2,9 @@
  * Packs a text into a URL fragment of the form `NAME=1.PAYLOAD`, and unpacks it again. Unpacking never throws: it
  * verifies the checksum, and then decompresses up to a size limit.
  */
+
+import { concatBytes } from "../../base/concatBytes.ts";
 import { createHash, feedUint32 } from "../../base/hash.ts";
-import { concatBytes } from "../concatBytes.ts";
 import { compressText, decompressText } from "./compress.ts";
 import type { LinkErrorKind } from "./runContent.ts";
 

@@ -5,6 +5,7 @@ import { micros } from "../../base/units.ts";
 import { MODEL_VERSION } from "../../model/protocol/config/config.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
 import { MAX_BRANCHES, type RunInputs } from "../../model/protocol/session.ts";
+import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { CHOICE_ORDER, upgradeGuesses } from "../lessons/choiceOrder.ts";
 import { actionCodec } from "../scenarios/actions/actionSchema.ts";
 import { commandsToActions } from "../scenarios/actions/commandsToActions.ts";
@@ -12,7 +13,6 @@ import { eraOfModel } from "../scenarios/config/legacyDefaults.ts";
 import { encodeRunConfig, inputsDigest, runToScenario, scenarioToInputs } from "../scenarios/exportScenario.ts";
 import { decodeLesson, encodeLesson } from "../scenarios/lessons/lessonFile.ts";
 import { moveCount, puzzleFromFile, puzzleShape, puzzleToFile } from "../scenarios/lessons/puzzleFile.ts";
-import { parseDuration, serializeDuration } from "../scenarios/parsing/duration.ts";
 import {
   flag,
   integerWithin,

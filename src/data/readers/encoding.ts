@@ -1,5 +1,5 @@
 /** Converts texts in any encoding to UTF-8, so that the readers handle only UTF-8. */
-import { concatBytes } from "../concatBytes.ts";
+import { concatBytes } from "../../base/concatBytes.ts";
 import { hasSignature, textStart, tryDecodeUtf8 } from "./bytes.ts";
 import { rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 

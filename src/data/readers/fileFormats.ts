@@ -1,6 +1,6 @@
 /** Selects a reader by the file's signature, or by its extension for formats that have none. */
 
-import { removeControlCharacters } from "../controlCharacters.ts";
+import { removeControlCharacters } from "../formats/controlCharacters.ts";
 import { arrowSheet } from "./arrow.ts";
 import { readBin, readVecs } from "./benchmarkFormats.ts";
 import { decodeLatin1, hasSignature, textStart } from "./bytes.ts";

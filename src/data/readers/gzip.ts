@@ -1,6 +1,6 @@
 /** Decompresses gzip files, with a size limit and checksum verification. */
 import { Gunzip } from "fflate";
-import { concatBytes } from "../concatBytes.ts";
+import { concatBytes } from "../../base/concatBytes.ts";
 import { hasSignature, toDataView } from "./bytes.ts";
 import { computeCrc32 } from "./crc32.ts";
 import { fileExtension } from "./fileExtension.ts";

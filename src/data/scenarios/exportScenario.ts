@@ -15,6 +15,7 @@ import {
 } from "../../model/protocol/config/config.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { commandsToActions } from "./actions/commandsToActions.ts";
 import { clusterCodec as clusterForm } from "./config/clusterSchema.ts";
 import { scenarioEndTime } from "./config/defaults.ts";
@@ -23,7 +24,6 @@ import { explicitLinkQuality, network as networkForm } from "./config/networkSch
 import { workloadCodec as workloadForm } from "./config/workloadSchema.ts";
 import { MACHINE_NAME } from "./controller/controllerOptions.ts";
 import { omitDefaults } from "./parsing/codecs.ts";
-import { parseDuration, serializeDuration } from "./parsing/duration.ts";
 import { toMachineName } from "./parsing/modelNames.ts";
 import { compileScenario, type ScenarioResult } from "./scenario.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, type WorkloadFile } from "./schema.ts";

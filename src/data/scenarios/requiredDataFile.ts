@@ -6,8 +6,8 @@ import {
   type ImportedDataset,
   type RequiredDataset,
 } from "../../model/protocol/dataset.ts";
-import { choicesIn } from "../fileChoices.ts";
-import { describeMissingData, isDatasetInMemory } from "../loadedDatasets.ts";
+import { describeMissingData, isDatasetInMemory } from "../datasets/loadedDatasets.ts";
+import { choicesIn } from "../importing/fileChoices.ts";
 import type { TextFile } from "../texts/textFile.ts";
 import type { DataFile } from "./config/workloadSchema.ts";
 import type { ScenarioFile } from "./schema.ts";

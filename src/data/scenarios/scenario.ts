@@ -12,6 +12,7 @@ import type { Requirement } from "../../model/protocol/guarantees/requirement.ts
 import type { VerdictName } from "../../model/protocol/guarantees/verdict.ts";
 import type { LessonMetadata, Scene } from "../../model/protocol/lessons/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/lessons/puzzle.ts";
+import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { actionsToCommands } from "./actions/actionsToCommands.ts";
 import { buildRunConfig } from "./config/buildConfig.ts";
 import { scenarioEndTime } from "./config/defaults.ts";
@@ -21,7 +22,6 @@ import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./database
 import { validateLessonButtons } from "./lessons/lessonButtons.ts";
 import { puzzleFromFile } from "./lessons/puzzleFile.ts";
 import { lessonCodec as lessonForm, sceneCodec } from "./lessons/sceneSchema.ts";
-import { parseDuration, serializeDuration } from "./parsing/duration.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenarioFileSchema as schema } from "./schema.ts";

@@ -1,6 +1,6 @@
 /** What the page asks of the worker that embeds texts. A method that fails rejects with a sentence for the user. */
 import type { EmbedderName } from "../../model/protocol/dataset.ts";
-import type { LoadedTable } from "../loadedDatasets.ts";
+import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import type { Recognition, RecognitionSample } from "./recognition.ts";
 import type { TextEmbedding } from "./textEmbedder.ts";
 import type { EmbeddedFile, TextFile } from "./textFile.ts";

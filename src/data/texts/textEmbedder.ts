@@ -1,6 +1,6 @@
 /** What the embedders of users' texts have in common. They run outside the simulation, which sees only vectors. */
 import type { EmbedderName } from "../../model/protocol/dataset.ts";
-import { embedText, lexicalDimension } from "../lexicalEmbedder.ts";
+import { embedText, lexicalDimension } from "../embeddings/lexicalEmbedder.ts";
 
 export const EMBEDDERS = {
   minilm: { label: "all-MiniLM-L6-v2", dimension: 384 },

@@ -1,7 +1,7 @@
 /** A file of texts that has been read, and its embedding into an ordinary table of vectors. */
 import type { FileChoices, ImportedDataset } from "../../model/protocol/dataset.ts";
-import { digestOfTable } from "../digests.ts";
-import type { LoadedTable } from "../loadedDatasets.ts";
+import { digestOfTable } from "../datasets/digests.ts";
+import type { LoadedTable } from "../datasets/loadedDatasets.ts";
 import { EMBEDDERS, type TextEmbedder } from "./textEmbedder.ts";
 
 export interface TextFile {

@@ -2,8 +2,13 @@
  * Concatenates 64 semantic and 192 lexical dimensions. The lexical part distinguishes names and rare words that the
  * word table lacks.
  */
-import { tryNormalize } from "../embedding.ts";
-import { lexicalDimension, sumLexicalFeatures, type WeightedWord, type WordFeatureCache } from "../lexicalEmbedder.ts";
+import { tryNormalize } from "../embeddings/embedding.ts";
+import {
+  lexicalDimension,
+  sumLexicalFeatures,
+  type WeightedWord,
+  type WordFeatureCache,
+} from "../embeddings/lexicalEmbedder.ts";
 import { SEMANTIC_DIMENSION } from "./hexQuantization.ts";
 
 /** The lexical part's share of the similarity between two texts. */

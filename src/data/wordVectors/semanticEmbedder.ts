@@ -1,6 +1,6 @@
 /** Embeds text by meaning, using a table of word vectors. */
-import type { EmbeddingResult } from "../embedding.ts";
-import { EMPTY_TEXT_ERROR, type WeightedText, weighWords } from "../lexicalEmbedder.ts";
+import type { EmbeddingResult } from "../embeddings/embedding.ts";
+import { EMPTY_TEXT_ERROR, type WeightedText, weighWords } from "../embeddings/lexicalEmbedder.ts";
 import { decodeHexVector, SEMANTIC_DIMENSION } from "./hexQuantization.ts";
 import { buildHybridEmbedding } from "./hybridEmbedding.ts";
 import known from "./questions.json" with { type: "json" };

@@ -4,7 +4,7 @@ import { formatList } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import { findPhoneOrders, phoneOrderId } from "../../data/classroom/phoneOrders.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
 import { userWriteOutcomes } from "../../model/observers/writes/lostWrites.ts";

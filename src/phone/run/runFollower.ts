@@ -5,7 +5,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import { micros, NEVER } from "../../base/units.ts";
 import type { CommitMark, FollowedRun } from "../../data/classroom/classMessages.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { stepToMoment } from "../../model/cluster/runMoment.ts";

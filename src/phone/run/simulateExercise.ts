@@ -5,7 +5,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import { micros } from "../../base/units.ts";
 import type { ExercisePress, OfferedExercise } from "../../data/classroom/classMessages.ts";
-import { datasetByName } from "../../data/dataset.ts";
+import { datasetByName } from "../../data/datasets/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
 import { inputsWithPress, toMeasurementPlan } from "../../data/scenarios/lessons/exerciseRuns.ts";
 import { computeExerciseOutcome } from "../../model/history/exerciseOutcome.ts";

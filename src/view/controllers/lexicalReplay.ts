@@ -1,6 +1,6 @@
 /** Replays the open run with lexical embeddings, so that the user can then watch a migration to semantic embeddings. */
 import { deepEqual } from "../../base/equality.ts";
-import { embedProduct } from "../../data/embedQuery.ts";
+import { embedProduct } from "../../data/datasets/embedQuery.ts";
 import { compileSearchAction, encodeSearchAction } from "../../data/scenarios/actions/requestActions.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";

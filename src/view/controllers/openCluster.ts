@@ -1,10 +1,10 @@
 /** Converts between the open run's settings and a cluster description. */
 import { type Address, CONTROLLER, isClient } from "../../base/ids.ts";
 import { earlier, micros, NEVER } from "../../base/units.ts";
-import { checkSetup, configOfSetup } from "../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
-import { configAt, setupOfConfig } from "../../data/scenarios/config/setupOfConfig.ts";
 import { findMatchingPreset } from "../../data/scenarios/databases/presetConfig.ts";
+import { checkSetup, configOfSetup } from "../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../drill/drillTypes.ts";
+import { configAt, setupOfConfig } from "../../drill/setupOfConfig.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config/config.ts";
 import { convertConfig } from "../../model/protocol/config/convertClusterType.ts";
 import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";

@@ -6,7 +6,7 @@
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { later, type Micros } from "../../base/units.ts";
-import { describeMemoryUse } from "../../data/memoryEstimate.ts";
+import { describeMemoryUse } from "../../data/datasets/memoryEstimate.ts";
 import { keepOnlyScripted } from "../../data/scenarios/actions/scriptedCommands.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import { FIRST_SEED, firstPageRun, type RunConfig } from "../../model/protocol/config/config.ts";

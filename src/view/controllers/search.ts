@@ -3,7 +3,7 @@
 import { deepEqual } from "../../base/equality.ts";
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
-import { getLoadedDataset, isDatasetInMemory } from "../../data/loadedDatasets.ts";
+import { getLoadedDataset, isDatasetInMemory } from "../../data/datasets/loadedDatasets.ts";
 import { searchTextField } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { Item } from "../../model/protocol/item.ts";

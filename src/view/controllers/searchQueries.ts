@@ -1,10 +1,10 @@
 /** Builds search queries from text, a colour or an existing item. */
 
 import { errorMessage } from "../../base/formatText.ts";
-import type { EmbeddingResult } from "../../data/embedding.ts";
-import { embedQuery } from "../../data/embedQuery.ts";
-import { EMPTY_TEXT_ERROR } from "../../data/lexicalEmbedder.ts";
-import { SUGGESTED_QUERIES } from "../../data/suggestedQueries.ts";
+import { embedQuery } from "../../data/datasets/embedQuery.ts";
+import { SUGGESTED_QUERIES } from "../../data/datasets/suggestedQueries.ts";
+import type { EmbeddingResult } from "../../data/embeddings/embedding.ts";
+import { EMPTY_TEXT_ERROR } from "../../data/embeddings/lexicalEmbedder.ts";
 import { hasWords } from "../../data/texts/textEmbedder.ts";
 import { loadWordTable } from "../../data/wordVectors/wordTable.ts";
 import type { WorkloadConfig } from "../../model/protocol/config/config.ts";

@@ -1,8 +1,8 @@
 /** The app's dependencies, which `main.tsx` creates and injects into the view. */
 
-import type { OpenTrialPool } from "../../data/drill/drillTypes.ts";
-import type { ReadFileInWorker } from "../../data/fileReading.ts";
+import type { ReadFileInWorker } from "../../data/importing/fileReading.ts";
 import type { EmbeddingService } from "../../data/texts/embeddingService.ts";
+import type { OpenTrialPool } from "../../drill/drillTypes.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { MeasureExercises } from "../../model/protocol/lessons/classExercise.ts";
 import type { PlanMany, PlanScenes } from "../../model/protocol/lessons/lessonScenes.ts";

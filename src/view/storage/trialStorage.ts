@@ -1,7 +1,7 @@
 /** Keeps the results of the drill's trials across reloads. It is only a cache, so a failure means a miss and never rejects. */
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import { createHash, feedText, type HashText, hashText } from "../../base/hash.ts";
-import type { TrialResult } from "../../data/drill/drillTypes.ts";
+import type { TrialResult } from "../../drill/drillTypes.ts";
 import { ReconnectingDatabase } from "./databaseConnection.ts";
 import { dropStoredTrials, TRIAL_DATABASE_NAME } from "./trialDatabase.ts";
 

@@ -3,7 +3,7 @@
  * evicted before runs, because the user still has the source file.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
-import type { LoadedTable } from "../../data/loadedDatasets.ts";
+import type { LoadedTable } from "../../data/datasets/loadedDatasets.ts";
 import type { ImportedDataset } from "../../model/protocol/dataset.ts";
 
 interface StoredTable {

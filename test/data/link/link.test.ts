@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hashText } from "../../../src/base/hash.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { decodeBase64Url, encodeBase64Url, MAX_LINK_LENGTH } from "../../../src/data/link/fragment.ts";
 import { encodeFragment, LINK_PREFIX, linkFragment, readLink } from "../../../src/data/link/link.ts";
 import type { LinkResult, RunContent } from "../../../src/data/link/runContent.ts";

@@ -2,8 +2,8 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { clientId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
-import { embedQuery } from "../../../src/data/embedQuery.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
+import { embedQuery } from "../../../src/data/datasets/embedQuery.ts";
 import { linkFragment, readLink } from "../../../src/data/link/link.ts";
 import { inputsDigest, runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";

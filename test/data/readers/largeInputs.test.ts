@@ -1,11 +1,11 @@
 // Parsing time is linear in the file size. These tests would time out otherwise.
 import { describe, expect, it } from "vitest";
+import { durationTextProblem } from "../../../src/data/formats/duration.ts";
 import { parseCellNumber } from "../../../src/data/readers/cellParsing.ts";
 import { groupsByPrefix } from "../../../src/data/readers/columnNames.ts";
 import { readPreamble } from "../../../src/data/readers/headerDetection.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { MAX_DIMENSION, type ReadResult } from "../../../src/data/readers/vectorTable.ts";
-import { durationTextProblem } from "../../../src/data/scenarios/parsing/duration.ts";
 import { npz } from "./binaryFileBuilders.ts";
 import { npyHeader, textFile } from "./fileBuilders.ts";
 

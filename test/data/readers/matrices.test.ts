@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readDataFile } from "../../../src/data/dataFile.ts";
+import { readDataFile } from "../../../src/data/importing/dataFile.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 
 const rows = [

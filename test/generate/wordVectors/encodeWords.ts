@@ -1,7 +1,7 @@
 /** Asks the sentence encoder for the vectors of words, alone or in a sentence that brings out the meaning in a shop. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { textHash } from "../../../src/data/textHash.ts";
+import { textHash } from "../../../src/data/embeddings/textHash.ts";
 import { type Encoder, sentenceEncoder } from "./sourcePackages.ts";
 
 export const ENCODER_DIMENSION = 512;

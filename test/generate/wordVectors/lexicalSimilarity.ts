@@ -1,6 +1,10 @@
 /** Computes the lexical part of the similarity between training queries and products. */
-import { tryNormalize } from "../../../src/data/embedding.ts";
-import { lexicalDimension, sumLexicalFeatures, type WeightedWord } from "../../../src/data/lexicalEmbedder.ts";
+import { tryNormalize } from "../../../src/data/embeddings/embedding.ts";
+import {
+  lexicalDimension,
+  sumLexicalFeatures,
+  type WeightedWord,
+} from "../../../src/data/embeddings/lexicalEmbedder.ts";
 import { SEMANTIC_DIMENSION } from "../../../src/data/wordVectors/hexQuantization.ts";
 import { dot } from "./wordVectors.ts";
 

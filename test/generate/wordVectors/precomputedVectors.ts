@@ -2,15 +2,15 @@
  * Precomputes semantic vectors for all built-in texts, so that the app can use them before the word table has loaded.
  */
 
+import { catalogueTexts } from "../../../src/data/datasets/products.ts";
+import { weightedProductTexts } from "../../../src/data/datasets/productTexts.ts";
+import { SUGGESTED_QUERIES } from "../../../src/data/datasets/suggestedQueries.ts";
+import { type WeightedText, weighWords } from "../../../src/data/embeddings/lexicalEmbedder.ts";
 import { lessonNames } from "../../../src/data/lessons/catalog.ts";
 import { findLessonFile } from "../../../src/data/lessons/lessonIndex.ts";
-import { type WeightedText, weighWords } from "../../../src/data/lexicalEmbedder.ts";
-import { catalogueTexts } from "../../../src/data/products.ts";
-import { weightedProductTexts } from "../../../src/data/productTexts.ts";
 import { findPuzzleFile, puzzleNames } from "../../../src/data/puzzles/puzzles.ts";
 import { builtInNames, builtInScenario } from "../../../src/data/scenarios/builtInScenarios.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
-import { SUGGESTED_QUERIES } from "../../../src/data/suggestedQueries.ts";
 import { encodeHexVector, SEMANTIC_DIMENSION } from "../../../src/data/wordVectors/hexQuantization.ts";
 import { PRODUCT_QUANTIZATION_LEVELS } from "../../../src/data/wordVectors/productVectors.ts";
 import { loadWordTable, sumWordVectors } from "../../../src/data/wordVectors/wordTable.ts";

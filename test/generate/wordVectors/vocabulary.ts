@@ -1,7 +1,8 @@
 /** Chooses the words of the table: the most frequent of English, the shop's own, and rarer ones near to a product. */
-import { tokenize, weighWords } from "../../../src/data/lexicalEmbedder.ts";
-import { catalogueTexts } from "../../../src/data/products.ts";
-import { weightedProductTexts } from "../../../src/data/productTexts.ts";
+
+import { catalogueTexts } from "../../../src/data/datasets/products.ts";
+import { weightedProductTexts } from "../../../src/data/datasets/productTexts.ts";
+import { tokenize, weighWords } from "../../../src/data/embeddings/lexicalEmbedder.ts";
 import { ENCODER_DIMENSION } from "./encodeWords.ts";
 import { commonWords } from "./sourcePackages.ts";
 

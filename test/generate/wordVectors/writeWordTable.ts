@@ -3,9 +3,9 @@
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { isStopWord, tokenize, weighWords } from "../../../src/data/lexicalEmbedder.ts";
-import { catalogueTexts } from "../../../src/data/products.ts";
-import { weightedProductTexts } from "../../../src/data/productTexts.ts";
+import { catalogueTexts } from "../../../src/data/datasets/products.ts";
+import { weightedProductTexts } from "../../../src/data/datasets/productTexts.ts";
+import { isStopWord, tokenize, weighWords } from "../../../src/data/embeddings/lexicalEmbedder.ts";
 import { encodeHexVector, SEMANTIC_DIMENSION } from "../../../src/data/wordVectors/hexQuantization.ts";
 import { ENCODER_DIMENSION, encodeWords } from "./encodeWords.ts";
 import { LexicalSimilarity } from "./lexicalSimilarity.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { toRecordedCommand } from "../../../src/model/cluster/commandTargets.ts";

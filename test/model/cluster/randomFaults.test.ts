@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";

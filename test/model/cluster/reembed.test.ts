@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, clientIds, replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName, datasetForWorkload } from "../../../src/data/dataset.ts";
+import { datasetByName, datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
 import { toSearchQuery } from "../../../src/model/cluster/applyCommand.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";

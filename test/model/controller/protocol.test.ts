@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds, toSeconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
 import { createRun } from "../../../src/model/history/replay.ts";

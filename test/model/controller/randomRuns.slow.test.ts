@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";

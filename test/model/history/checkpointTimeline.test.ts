@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hashText } from "../../../src/base/hash.ts";
 import { type Micros, micros, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import type { Run } from "../../../src/model/cluster/run.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { copyRun, isImmutable } from "../../../src/model/history/copyRun.ts";

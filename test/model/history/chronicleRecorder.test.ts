@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { ChronicleJob, type WrittenChronicle } from "../../../src/model/history/chronicleJob.ts";
 import { ChronicleIndex, causesOf } from "../../../src/model/history/directCauses.ts";

@@ -5,7 +5,7 @@ import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, micros, seconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { markAllScripted } from "../../../src/data/scenarios/actions/scriptedCommands.ts";
 import { runToScenario } from "../../../src/data/scenarios/exportScenario.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";

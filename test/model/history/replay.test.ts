@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { after, type Micros, micros, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import forgottenVote from "../../../src/data/scenarios/builtIn/forgotten-vote.json" with { type: "json" };
 import splitBrain from "../../../src/data/scenarios/builtIn/split-brain.json" with { type: "json" };
 import twoAm from "../../../src/data/scenarios/builtIn/two-am.json" with { type: "json" };

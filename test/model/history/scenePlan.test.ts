@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { measuringScene } from "../../../src/data/scenarios/lessons/questionTemplates.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { ChunkPool } from "../../../src/base/chunkPool.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { PACK_RULES, packRun, resumeFromSnapshot } from "../../../src/model/history/copyRun.ts";

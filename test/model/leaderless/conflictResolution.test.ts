@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, type ReplicaId, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { attachMonitor, monitorOf, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
 import type { ConflictRule } from "../../../src/model/protocol/leaderless/leaderless.ts";

@@ -1,7 +1,7 @@
 // Once a tombstone has expired on every replica, a read that finds nothing violates no guarantee.
 import { expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { defaultRun } from "../../../src/model/protocol/config/config.ts";

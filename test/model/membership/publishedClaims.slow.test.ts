@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
 import { isMajorityOf } from "../../../src/model/protocol/membership/membership.ts";

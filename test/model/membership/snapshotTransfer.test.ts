@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { type ClusterConfig, DEFAULT_NETWORK, type LinkQuality } from "../../../src/model/protocol/config/config.ts";
 import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { bufferRecallSample, createOutbox, OUTBOX_LIMIT } from "../../../src/model/observers/viewOutbox.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { after, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { applyDiskChange, damageRecord, loseUnsynced } from "../../../src/model/cluster/disk.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { runReplica } from "../../../src/model/cluster/replicaRuntime.ts";

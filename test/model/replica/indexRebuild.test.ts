@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { startGauges } from "../../../src/model/observers/lessons/lessonGauges.ts";

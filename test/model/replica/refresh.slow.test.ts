@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { millis, NEVER, seconds } from "../../../src/base/units.ts";
 import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { micros } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../src/model/history/replay.ts";
 import { combineObservers } from "../../../src/model/observers/combineObservers.ts";
 import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";

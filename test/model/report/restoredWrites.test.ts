@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";

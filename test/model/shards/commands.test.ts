@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { explainUnsupportedCommand } from "../../../src/model/cluster/unsupportedCommands.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import type { DatasetContent } from "../../../src/model/protocol/dataset.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
-import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
+import { configOfSetup } from "../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../src/drill/drillTypes.ts";
 import { takeNextOperation } from "../../../src/model/client/workload.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { MAX_SHARDS } from "../../../src/model/protocol/shards/shards.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import type { CatalogueItem } from "../../../src/model/client/workload.ts";
 import { type MergedAnswer, probeResults } from "../../../src/model/protocol/shards/shards.ts";
 import { computeCentroids, shardsByDistance } from "../../../src/model/shards/kMeansSharding.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId, slotOf } from "../../../src/base/ids.ts";
 import { after, millis, NEVER, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { attachMonitor, MINIMAL_MONITORING, monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, isReplica, replicaId, slotOf } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { RunObserver } from "../../../src/model/cluster/observer.ts";
 import { attachMonitor, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";

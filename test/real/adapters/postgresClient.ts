@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import pg from "pg";
 import { present } from "../../../src/base/assert.ts";
 import { toMillis } from "../../../src/base/units.ts";
-import { datasetForWorkload } from "../../../src/data/dataset.ts";
+import { datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
 import { INITIAL_VERSION } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { Host, Layout } from "../rig/layout.ts";
 import { type Client, cachePerHost, findHomeHost, type Items, WRITTEN_VERSION } from "./adapter.ts";

@@ -1,6 +1,7 @@
 // The databases that the rig can run, and what the command must know about them before it starts a run.
+
+import type { FailureId } from "../../../src/data/databases/failures.ts";
 import type { PresetName } from "../../../src/data/databases/presets.ts";
-import type { FailureId } from "../../../src/data/drill/failures.ts";
 import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
 import type { DatabaseId, Layout } from "../rig/layout.ts";
 import type { Adapter } from "./adapter.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
-import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { planDrill } from "../../../src/drill/drillPlan.ts";
 import { planBatch } from "../command/planBatch.ts";
 import { readRealOptions } from "../command/realOptions.ts";
 import type { Host, Layout } from "../rig/layout.ts";

@@ -3,9 +3,9 @@ import { formatList } from "../../../src/base/formatText.ts";
 import { InputError } from "../../../src/cli/exit.ts";
 import { listMismatches } from "../../../src/data/databases/equivalentSettings.ts";
 import { findFixed, listMappedOptions } from "../../../src/data/databases/settings/settingTable.ts";
-import { configOfSetup } from "../../../src/data/drill/clusterSetup.ts";
-import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
+import { configOfSetup } from "../../../src/drill/clusterSetup.ts";
+import type { DrillColumn } from "../../../src/drill/drillTypes.ts";
 import { memberCount, type RunConfig } from "../../../src/model/protocol/config/config.ts";
 import { REAL_DATABASES, REAL_PRESETS, type RealDatabase } from "../adapters/realDatabases.ts";
 

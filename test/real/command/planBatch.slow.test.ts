@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
-import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { planDrill } from "../../../src/drill/drillPlan.ts";
 import { caseCount } from "../../support/cases.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { nameCell, readRecording } from "../scoring/recording.ts";

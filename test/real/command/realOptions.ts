@@ -10,7 +10,7 @@ import { InputError } from "../../../src/cli/exit.ts";
 import { parseDigitsFlag, parseDurationFlag } from "../../../src/cli/flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "../../../src/cli/help.ts";
 import { layOutLabelled } from "../../../src/cli/textLayout.ts";
-import { FAILURE_IDS, type FailureId } from "../../../src/data/drill/failures.ts";
+import { FAILURE_IDS, type FailureId } from "../../../src/data/databases/failures.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { USUAL_UPDATE_RATE_LIMIT } from "../scoring/overrides.ts";
 import type { Overrides } from "../scoring/recording.ts";

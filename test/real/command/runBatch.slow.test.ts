@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
-import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { planDrill } from "../../../src/drill/drillPlan.ts";
 import type { RunPlan, RunResult } from "../rig/layout.ts";
 import { scoreRecording } from "../scoring/scoreRecording.ts";
 import { formatComparisons, toCheckedCluster } from "./comparisonText.ts";

@@ -5,7 +5,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { listExceededLimits } from "../../../src/cli/drill/drillLimits.ts";
 import { presetLabel, presetNamed } from "../../../src/data/databases/presets.ts";
-import { planColumn } from "../../../src/data/drill/drillPlan.ts";
+import { planColumn } from "../../../src/drill/drillPlan.ts";
 import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import { renderOutagePlot } from "../../generate/outagePlot.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";

@@ -1,8 +1,8 @@
 // What a real run needs to know, as plain data. The command plans it, and the run carries it out in its namespaces.
 import type { Micros } from "../../../src/base/units.ts";
 import type { SettingValues } from "../../../src/data/databases/settings/settingTable.ts";
-import type { JudgedFault, Verdict } from "../../../src/data/drill/judgeRequests.ts";
-import type { MemberSpan, SearchVerdict } from "../../../src/data/drill/searches/searchTypes.ts";
+import type { JudgedFault, Verdict } from "../../../src/drill/judgeRequests.ts";
+import type { MemberSpan, SearchVerdict } from "../../../src/drill/searches/searchTypes.ts";
 import type { ReadPolicy, WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
 
 export type DatabaseId = "etcd" | "redis" | "mongodb" | "patroni" | "opensearch" | "qdrant" | "weaviate" | "cassandra";

@@ -1,7 +1,7 @@
 // Translates what real clients and probes saw into the records that the drill's judge reads.
 import { clientIds, nameOf } from "../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../src/base/units.ts";
-import type { SearchConditions } from "../../../src/data/drill/searches/searchTypes.ts";
+import type { SearchConditions } from "../../../src/drill/searches/searchTypes.ts";
 import type {
   ItemRecord,
   Probe,

@@ -1,9 +1,9 @@
 // Applies the drill's judge to the searches of a real run.
 import { present } from "../../../src/base/assert.ts";
 import { type Micros, ZERO } from "../../../src/base/units.ts";
-import { judgeSearches } from "../../../src/data/drill/searches/judgeSearches.ts";
-import { areSearchesFailing } from "../../../src/data/drill/searches/searchOutage.ts";
-import { doReplicasDiffer, listWrongAnswers } from "../../../src/data/drill/searches/wrongAnswers.ts";
+import { judgeSearches } from "../../../src/drill/searches/judgeSearches.ts";
+import { areSearchesFailing } from "../../../src/drill/searches/searchOutage.ts";
+import { doReplicasDiffer, listWrongAnswers } from "../../../src/drill/searches/wrongAnswers.ts";
 import type { SearchRecords } from "../../../src/model/protocol/search/searchRecords.ts";
 import type { RealSearches, RunPlan } from "./layout.ts";
 import {

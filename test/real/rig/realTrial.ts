@@ -4,7 +4,7 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { after, type Micros, millis, seconds, toMillis } from "../../../src/base/units.ts";
-import { haveWritesStopped, judgeRequests } from "../../../src/data/drill/judgeRequests.ts";
+import { haveWritesStopped, judgeRequests } from "../../../src/drill/judgeRequests.ts";
 import { listClientsWithOutage, listWriteStalls } from "../../../src/model/observers/writes/writeStalls.ts";
 import { loadAdapter } from "../adapters/realDatabases.ts";
 import { connectClients } from "./clients.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { clientId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
-import { haveWritesStopped, judgeRequests } from "../../../src/data/drill/judgeRequests.ts";
+import { haveWritesStopped, judgeRequests } from "../../../src/drill/judgeRequests.ts";
 import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
 import { toWrittenItems } from "../adapters/adapter.ts";
 import { type MeteredRequest, RequestMeter } from "./requestMeter.ts";

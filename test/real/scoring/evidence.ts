@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { groupBy } from "../../../src/base/groupBy.ts";
 import type { Score, SideScores } from "../../../src/data/databases/databaseEntry.ts";
 import type { Preset } from "../../../src/data/databases/presets.ts";
-import { presetOfSetup } from "../../../src/data/drill/setupChanges.ts";
+import { presetOfSetup } from "../../../src/drill/setupChanges.ts";
 import { type ExplainedCells, FITTED_CELLS } from "./knownMisses.ts";
 import { readPrediction, scorePrediction } from "./prediction.ts";
 import { listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";

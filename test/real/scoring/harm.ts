@@ -1,5 +1,5 @@
 // An outage, wrong answers and a disagreement all last for a while, so they are summarised in the same way.
-import type { Range, Recovery } from "../../../src/data/drill/drillTypes.ts";
+import type { Range, Recovery } from "../../../src/drill/drillTypes.ts";
 
 export interface RunHarm {
   readonly recovery: Recovery;

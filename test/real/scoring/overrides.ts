@@ -1,6 +1,6 @@
 // Applies and describes the flags that change real runs but are no part of a cluster's setup.
 import { seconds } from "../../../src/base/units.ts";
-import type { DrillColumn } from "../../../src/data/drill/drillTypes.ts";
+import type { DrillColumn } from "../../../src/drill/drillTypes.ts";
 import type { Overrides } from "./recording.ts";
 
 /** Qdrant's own default depends on the number of cores, and so would the results. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { planDrill } from "../../../src/drill/drillPlan.ts";
 import { CLEAN_SEARCHES } from "../../support/realSearchResults.ts";
 import { listTasks, matchesController } from "./predictCell.ts";
 import type { RecordedCell, RecordedRun } from "./recording.ts";

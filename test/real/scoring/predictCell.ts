@@ -2,10 +2,10 @@
 
 import { assert, present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { listCellTasks } from "../../../src/data/drill/drillPlan.ts";
-import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/data/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
-import { withdrawAgreement } from "../../../src/data/drill/warnedResults.ts";
+import { listCellTasks } from "../../../src/drill/drillPlan.ts";
+import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/drill/drillTypes.ts";
+import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
+import { withdrawAgreement } from "../../../src/drill/warnedResults.ts";
 import { type RunTimes, withRecordedTimes } from "./recordedTimes.ts";
 import type { CellKey, RecordedCell } from "./recording.ts";
 import { type PredictedSearchFigures, summarizePredictedSearches } from "./searchFigures.ts";

@@ -11,11 +11,11 @@ import {
   toSeconds,
   ZERO,
 } from "../../../src/base/units.ts";
-import { configOfSetup, withRestartTime } from "../../../src/data/drill/clusterSetup.ts";
-import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/data/drill/drillTiming.ts";
-import type { ClusterSetup, FailureTask } from "../../../src/data/drill/drillTypes.ts";
-import { FAILURES } from "../../../src/data/drill/failureTable.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
+import { configOfSetup, withRestartTime } from "../../../src/drill/clusterSetup.ts";
+import { chooseBothDownTime, MIN_BOTH_DOWN_TIME } from "../../../src/drill/drillTiming.ts";
+import type { ClusterSetup, FailureTask } from "../../../src/drill/drillTypes.ts";
+import { FAILURES } from "../../../src/drill/failureTable.ts";
 import type { Restart } from "../rig/layout.ts";
 import type { RecordedRun } from "./recording.ts";
 

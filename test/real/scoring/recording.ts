@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { checkSetup } from "../../../src/data/drill/clusterSetup.ts";
-import { FAILURE_IDS } from "../../../src/data/drill/failures.ts";
+import { FAILURE_IDS } from "../../../src/data/databases/failures.ts";
+import { checkSetup } from "../../../src/drill/clusterSetup.ts";
 import type { RealSearches } from "../rig/layout.ts";
 
 export const RECORDINGS_FOLDER = new URL("../recordings/", import.meta.url);

@@ -1,8 +1,8 @@
 // Applies the scoring rule to every cell of a recording.
 
 import type { CellWarning, WarnedError } from "../../../src/data/databases/cellWarnings.ts";
-import { DEFAULT_DRILL_SEEDS, planColumn } from "../../../src/data/drill/drillPlan.ts";
-import { listWarnings } from "../../../src/data/drill/warnedResults.ts";
+import { DEFAULT_DRILL_SEEDS, planColumn } from "../../../src/drill/drillPlan.ts";
+import { listWarnings } from "../../../src/drill/warnedResults.ts";
 import { applyOverrides } from "./overrides.ts";
 import { type CellPrediction, predictCell, runCellTrials } from "./predictCell.ts";
 import type { RecordedCell, Recording } from "./recording.ts";

@@ -1,6 +1,6 @@
 // The one rule by which a prediction agrees with a real cluster. docs/concepts/validation.md gives the reasons.
-import type { Recovery } from "../../../src/data/drill/drillTypes.ts";
-import { MOST_MISSING_SHARE } from "../../../src/data/drill/searches/cellSearches.ts";
+import type { Recovery } from "../../../src/drill/drillTypes.ts";
+import { MOST_MISSING_SHARE } from "../../../src/drill/searches/cellSearches.ts";
 import { BEST_RECOVERY_FIRST, type Harm, type RunHarm } from "./harm.ts";
 import type { PredictedSearchFigures, RealSearchFigures, SearchFigures } from "./searchFigures.ts";
 import { toWriteOutage, type WriteFigures } from "./writeFigures.ts";

@@ -1,8 +1,8 @@
 // Reduces the searches of real runs and simulated trials to the same few figures, for the scoring rule.
 import { present } from "../../../src/base/assert.ts";
 import { between, toSeconds } from "../../../src/base/units.ts";
-import type { TrialSearches } from "../../../src/data/drill/drillTypes.ts";
-import type { SearchVerdict } from "../../../src/data/drill/searches/searchTypes.ts";
+import type { TrialSearches } from "../../../src/drill/drillTypes.ts";
+import type { SearchVerdict } from "../../../src/drill/searches/searchTypes.ts";
 import type { RealSearches, Restart } from "../rig/layout.ts";
 import { type Harm, type RunHarm, summarizePredictedHarm, summarizeRealHarm } from "./harm.ts";
 

@@ -1,6 +1,6 @@
 // Reduces the writes of real runs and simulated trials to the same few figures, for the scoring rule.
 
-import type { Range, Recovery } from "../../../src/data/drill/drillTypes.ts";
+import type { Range, Recovery } from "../../../src/drill/drillTypes.ts";
 import { type Harm, type RunHarm, summarizePredictedHarm, summarizeRealHarm } from "./harm.ts";
 import type { RecordedRun } from "./recording.ts";
 

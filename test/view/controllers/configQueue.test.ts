@@ -1,6 +1,6 @@
 // Two configuration changes in quick succession both take effect, even before the UI has seen the first.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../../src/host/firstRun.ts";
 import { HostedSession } from "../../../src/host/session.ts";
 import { queueConfigChange } from "../../../src/view/controllers/configQueue.ts";

@@ -2,8 +2,8 @@
 import { beforeAll, expect, it } from "vitest";
 import { clientId, clientIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetForWorkload } from "../../../src/data/dataset.ts";
-import { embedProduct, embedQuery } from "../../../src/data/embedQuery.ts";
+import { datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
+import { embedProduct, embedQuery } from "../../../src/data/datasets/embedQuery.ts";
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
 import { firstPageRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
 import {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { defaultRun } from "../../../src/model/protocol/config/config.ts";
 import { sendSearch, setQuery } from "../../../src/view/controllers/search.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";

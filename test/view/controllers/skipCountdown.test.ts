@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
-import { datasetByName } from "../../../src/data/dataset.ts";
+import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";

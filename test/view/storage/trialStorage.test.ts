@@ -2,7 +2,7 @@ import "fake-indexeddb/auto";
 import { IDBFactory } from "fake-indexeddb";
 import { openDB } from "idb";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { runTrial } from "../../../src/data/drill/runTrial.ts";
+import { runTrial } from "../../../src/drill/runTrial.ts";
 import { dropStoredTrials, TRIAL_DATABASE_NAME } from "../../../src/view/storage/trialDatabase.ts";
 import { createTrialStorage, LOOKUP_TIMEOUT_MS, TrialStorage } from "../../../src/view/storage/trialStorage.ts";
 

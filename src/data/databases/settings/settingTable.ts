@@ -2,7 +2,7 @@
 import { deepEqual } from "../../../base/equality.ts";
 import { millis } from "../../../base/units.ts";
 import type { RunConfig, WorkloadConfig } from "../../../model/protocol/config/config.ts";
-import { serializeDuration } from "../../scenarios/parsing/duration.ts";
+import { serializeDuration } from "../../formats/duration.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, type SettingValue, type ValueFormat } from "./settingValues.ts";
 
 export type SettingValues = Readonly<Record<string, SettingValue>>;

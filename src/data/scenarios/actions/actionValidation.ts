@@ -3,10 +3,10 @@
 import { partsOf } from "../../../model/protocol/config/settingParts.ts";
 import { findFault, type ReplicaCommand } from "../../../model/protocol/faults/faultTable.ts";
 import { shardName, shardNamed } from "../../../model/protocol/shards/shards.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { indexShape } from "../config/clusterOptions.ts";
 import { findRangeProblem } from "../config/optionFields.ts";
 import { ALIASES, isRandomFaults } from "../parsing/aliases.ts";
-import { parseDuration } from "../parsing/duration.ts";
 import { isMessageKind, MESSAGE_KINDS, toOptionName } from "../parsing/modelNames.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig } from "../shards/shardsSchema.ts";

@@ -1,6 +1,6 @@
 /** Works out, without running a scenario, which replicas its actions may add. */
 import { MAX_REPLICAS } from "../../../base/ids.ts";
-import { parseDuration } from "../parsing/duration.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { findFirstProblem, type JsonPath, problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import type { ScenarioStep } from "./requestActions.ts";

@@ -5,7 +5,7 @@ import { explainUnsupportedCommand } from "../../../model/cluster/unsupportedCom
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { validateVector } from "../../../model/vector/embedding.ts";
-import { datasetByName, datasetForWorkload } from "../../dataset.ts";
+import { datasetByName, datasetForWorkload } from "../../datasets/dataset.ts";
 import { spellingIn } from "../parsing/aliases.ts";
 import {
   type JsonPath,

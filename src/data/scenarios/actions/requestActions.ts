@@ -15,9 +15,9 @@ import {
   isImportedDataset,
 } from "../../../model/protocol/dataset.ts";
 import type { ItemPayload } from "../../../model/protocol/item.ts";
-import { datasetForWorkload } from "../../dataset.ts";
-import type { EmbeddingResult } from "../../embedding.ts";
-import { embedProduct, embedQuery } from "../../embedQuery.ts";
+import { datasetForWorkload } from "../../datasets/dataset.ts";
+import { embedProduct, embedQuery } from "../../datasets/embedQuery.ts";
+import type { EmbeddingResult } from "../../embeddings/embedding.ts";
 import { VALUE_PLACEHOLDER } from "../validation/scenarioProblem.ts";
 import type { DecodedActionOf } from "./actionSchema.ts";
 

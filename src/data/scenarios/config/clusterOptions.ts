@@ -10,8 +10,8 @@ import {
   DEFAULT_MAX_HINTS,
   type LeaderlessConfig,
 } from "../../../model/protocol/leaderless/leaderless.ts";
+import { serializeDuration } from "../../formats/duration.ts";
 import { type Decoded, listCodec, mapCodec, objectCodec, renamedField } from "../parsing/codecs.ts";
-import { serializeDuration } from "../parsing/duration.ts";
 import { flag, integerInLimit, oneOf } from "../parsing/validators.ts";
 import { durationCodec, replica } from "../parsing/valueCodecs.ts";
 import { collectNeutralOptions, durationOption, type OptionField, option } from "./optionFields.ts";

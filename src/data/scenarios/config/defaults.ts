@@ -2,7 +2,7 @@
 import { type Micros, seconds } from "../../../base/units.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../model/protocol/config/config.ts";
 import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
-import { parseDuration } from "../parsing/duration.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import type { ScenarioFile } from "../schema.ts";
 
 const DEFAULT_UNTIL = seconds(60);

@@ -3,9 +3,9 @@
  * so a saved run that lacks one predates it and gets the legacy behaviour.
  */
 import { seconds } from "../../../base/units.ts";
+import { offsetProblem, parseDuration } from "../../formats/duration.ts";
 import type { ActionFile } from "../actions/actionSchema.ts";
 import { currentSpelling, isRandomFaults, otherSpellingAt } from "../parsing/aliases.ts";
-import { offsetProblem, parseDuration } from "../parsing/duration.ts";
 import type { ScenarioFile, WorkloadFile } from "../schema.ts";
 import type { ShardsFile } from "../shards/shardsSchema.ts";
 import { workloadRates } from "./defaults.ts";

@@ -4,6 +4,7 @@ import { micros } from "../../../base/units.ts";
 import type { LinkQuality } from "../../../model/protocol/config/config.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import type { LatencyModel } from "../../../model/protocol/network/latency.ts";
+import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import {
   type Decoded,
   defineCodec,
@@ -13,7 +14,6 @@ import {
   optionalField,
   withChecks,
 } from "../parsing/codecs.ts";
-import { parseDuration, serializeDuration } from "../parsing/duration.ts";
 import { flag, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "../parsing/validators.ts";
 import { durationCodec, durationRangeCodec, memberOrController } from "../parsing/valueCodecs.ts";
 

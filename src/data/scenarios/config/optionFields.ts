@@ -2,6 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import type { Limit } from "../../../model/protocol/config/limits.ts";
+import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import {
   type Codec,
   type CodecShape,
@@ -10,7 +11,6 @@ import {
   optionalField,
   type Part,
 } from "../parsing/codecs.ts";
-import { parseDuration, serializeDuration } from "../parsing/duration.ts";
 import { durationCodec } from "../parsing/valueCodecs.ts";
 import {
   findFirstProblem,

@@ -2,8 +2,8 @@
 import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../../base/ids.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import { DEFAULT_CLUSTER } from "../../../model/protocol/config/config.ts";
+import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import { replicaCountOf } from "../config/defaults.ts";
-import { parseDuration, serializeDuration } from "../parsing/duration.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig } from "../shards/shardsSchema.ts";
 import { findFirstProblem, problemAt } from "../validation/scenarioProblem.ts";

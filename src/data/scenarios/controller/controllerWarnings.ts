@@ -3,10 +3,10 @@
 import { CONTROLLER, isReplica } from "../../../base/ids.ts";
 import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
+import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import type { ActionFile } from "../actions/actionSchema.ts";
 import { highestReplica } from "../actions/addedReplicas.ts";
 import { resolveListedGroups } from "../actions/partitionGroups.ts";
-import { parseDuration, serializeDuration } from "../parsing/duration.ts";
 import { formatScenarioProblem, problemAt } from "../validation/scenarioProblem.ts";
 
 export function warnAboutLongLease({ cluster: { controller } }: RunConfig): readonly string[] {

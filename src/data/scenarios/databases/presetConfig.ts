@@ -17,11 +17,11 @@ import { withoutOverloadOptions } from "../../../model/protocol/overload/overloa
 import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../../model/protocol/shards/shards.ts";
 import { PRESETS, type Preset, selectVariant } from "../../databases/presets.ts";
 import { listMappedOptions, readSettings } from "../../databases/settings/settingTable.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { buildRunConfig } from "../config/buildConfig.ts";
 import { NEUTRAL_LEADERLESS_OPTIONS } from "../config/clusterOptions.ts";
 import { clusterCodec } from "../config/clusterSchema.ts";
 import { withoutOptions } from "../config/optionPaths.ts";
-import { parseDuration } from "../parsing/duration.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../schema.ts";
 
 function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig {

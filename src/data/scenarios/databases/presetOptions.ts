@@ -5,9 +5,9 @@
 
 import { protocolOf } from "../../../model/protocol/config/clusterTraits.ts";
 import { type Preset, presetNamed } from "../../databases/presets.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { workloadRates } from "../config/defaults.ts";
 import { readOption, withoutOptions } from "../config/optionPaths.ts";
-import { parseDuration } from "../parsing/duration.ts";
 import type { ScenarioFile, WorkloadFile } from "../schema.ts";
 import { formatScenarioProblem, problemAt, type ScenarioProblem, valueAt } from "../validation/scenarioProblem.ts";
 import { shapeOfScenario } from "../validation/unsupportedFeatures.ts";

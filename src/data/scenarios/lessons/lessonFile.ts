@@ -2,10 +2,10 @@
 import { between, type Micros, seconds, ZERO } from "../../../base/units.ts";
 import type { LessonMetadata, Scene } from "../../../model/protocol/lessons/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
+import { serializeDuration } from "../../formats/duration.ts";
 import { clearScriptMarks } from "../actions/scriptedCommands.ts";
 import { scenarioEndTime } from "../config/defaults.ts";
 import { runToScenario } from "../exportScenario.ts";
-import { serializeDuration } from "../parsing/duration.ts";
 import { toMachineName } from "../parsing/modelNames.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { lessonCodec as lessonForm, type SceneFile, sceneCodec } from "./sceneSchema.ts";

@@ -3,8 +3,8 @@
 import { seconds } from "../../../base/units.ts";
 import { SHARDED_MEASURES } from "../../../model/protocol/lessons/lessonScenes.ts";
 import { MAX_EXERCISE_ACTIONS, MAX_EXERCISE_SECONDS } from "../../classroom/limits.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import type { ActionFile } from "../actions/actionSchema.ts";
-import { parseDuration } from "../parsing/duration.ts";
 import type { ScenarioFile } from "../schema.ts";
 import {
   findFirstProblem,

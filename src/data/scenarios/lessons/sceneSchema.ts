@@ -13,6 +13,7 @@ import {
   type SentenceCondition,
 } from "../../../model/protocol/lessons/lessonScenes.ts";
 import { PHONE_SEARCHES, phoneSearchFor } from "../../classroom/phoneSearches.ts";
+import { durationTextProblem, parseDuration, serializeDuration } from "../../formats/duration.ts";
 import { actionCodec, parseActions } from "../actions/actionSchema.ts";
 import {
   defineCodec,
@@ -24,7 +25,6 @@ import {
   withChecks,
   withDefault,
 } from "../parsing/codecs.ts";
-import { durationTextProblem, parseDuration, serializeDuration } from "../parsing/duration.ts";
 import { parseReplicaName } from "../parsing/modelNames.ts";
 import {
   flag,

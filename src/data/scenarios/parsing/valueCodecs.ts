@@ -4,10 +4,16 @@ import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import type { TargetSelector } from "../../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../../model/protocol/config/config.ts";
 import { shardName, shardNamed } from "../../../model/protocol/shards/shards.ts";
+import {
+  DURATION_PATTERN,
+  durationTextProblem,
+  offsetProblem,
+  parseDuration,
+  serializeDuration,
+} from "../../formats/duration.ts";
 import { MAX_DIMENSION } from "../../readers/vectorTable.ts";
 import { suggestMemberName } from "../validation/didYouMean.ts";
 import { defineCodec } from "./codecs.ts";
-import { DURATION_PATTERN, durationTextProblem, offsetProblem, parseDuration, serializeDuration } from "./duration.ts";
 import { parseClientName, parseMemberName, parseReplicaName, toMachineName } from "./modelNames.ts";
 import { oneOf, orMissing, withSuggestion } from "./validators.ts";
 

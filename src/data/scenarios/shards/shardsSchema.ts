@@ -13,10 +13,10 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../model/protocol/shards/shards.ts";
+import { serializeDuration } from "../../formats/duration.ts";
 import { collectNeutralOptions, durationOption, option } from "../config/optionFields.ts";
 import { spellingIn } from "../parsing/aliases.ts";
 import { aliasedField, defineCodec, objectCodec } from "../parsing/codecs.ts";
-import { serializeDuration } from "../parsing/duration.ts";
 import { flag, integerWithin, listSchema, oneOf, orMissing } from "../parsing/validators.ts";
 import { durationCodec, machine } from "../parsing/valueCodecs.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "../validation/scenarioProblem.ts";

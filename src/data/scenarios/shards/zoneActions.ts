@@ -4,8 +4,8 @@ import { earlier, later, type Micros, ZERO } from "../../../base/units.ts";
 import type { ZoneCondition } from "../../../model/protocol/commands.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
 import { machineName, type ShardsConfig, zoneOf } from "../../../model/protocol/shards/shards.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { type ActionFile, actionTimingCodec } from "../actions/actionSchema.ts";
-import { parseDuration } from "../parsing/duration.ts";
 
 interface Possibility {
   /** What the run still has to check when the action is due. */

@@ -4,6 +4,7 @@ import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { supports } from "../../../model/protocol/config/features.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { machineName } from "../../../model/protocol/shards/shards.ts";
+import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import type { ActionFile } from "../actions/actionSchema.ts";
 import { timingProblem, validateAction } from "../actions/actionValidation.ts";
 import { highestReplica } from "../actions/addedReplicas.ts";
@@ -14,7 +15,6 @@ import { listOwnMachineMembers, validateController, validateMetadata } from "../
 import { validateLessonScenes } from "../lessons/lessonValidation.ts";
 import { validatePuzzle } from "../lessons/puzzleFile.ts";
 import { validateOverloadOptions } from "../overload/overloadOptions.ts";
-import { parseDuration, serializeDuration } from "../parsing/duration.ts";
 import { validateRequirements } from "../requirements.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { buildShardsConfig, type ShardsFile, validateShards } from "../shards/shardsSchema.ts";

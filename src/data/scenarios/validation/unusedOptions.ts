@@ -15,11 +15,11 @@ import {
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/config/features.ts";
 import { isSetting } from "../../../model/protocol/config/settingParts.ts";
+import { parseDuration } from "../../formats/duration.ts";
 import { isLegacyValue } from "../config/legacyDefaults.ts";
 import { listOptionFields } from "../config/optionFields.ts";
 import { OPTION_SECTIONS } from "../config/optionSections.ts";
 import { currentSpelling, isRandomFaults } from "../parsing/aliases.ts";
-import { parseDuration } from "../parsing/duration.ts";
 import { RULE_NAMES } from "../parsing/modelNames.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { formatScenarioProblem, type JsonPath, problemAt, valueAt } from "./scenarioProblem.ts";

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nameOf } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { scenarioToInputs } from "../../../../src/data/scenarios/exportScenario.ts";
 import { toMachineName } from "../../../../src/data/scenarios/parsing/modelNames.ts";
 import { createRun } from "../../../../src/model/history/replay.ts";

@@ -1,13 +1,13 @@
 // What an option declares on its field is what a scenario gets.
 import { describe, expect, it } from "vitest";
 import { micros } from "../../../../src/base/units.ts";
-import { checkSetup, configOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
+import { serializeDuration } from "../../../../src/data/formats/duration.ts";
 import { listOptionFields, option } from "../../../../src/data/scenarios/config/optionFields.ts";
 import { withOption } from "../../../../src/data/scenarios/config/optionPaths.ts";
 import { OPTION_SECTIONS } from "../../../../src/data/scenarios/config/optionSections.ts";
 import { controller, controllerShape } from "../../../../src/data/scenarios/controller/controllerOptions.ts";
-import { serializeDuration } from "../../../../src/data/scenarios/parsing/duration.ts";
 import { flag, listSchema } from "../../../../src/data/scenarios/parsing/validators.ts";
+import { checkSetup, configOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import { renderOptionTable } from "../../../generate/optionTables.ts";
 
 const options = Object.entries(OPTION_SECTIONS).flatMap(([section, shape]) =>

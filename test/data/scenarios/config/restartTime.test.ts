@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
-import { checkSetup, scenarioOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
 import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../../../src/data/scenarios/schema.ts";
+import { checkSetup, scenarioOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 
 function compile(file: ScenarioFile) {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { PRESETS, type PresetName } from "../../../../src/data/databases/presets.ts";
-import { configOfSetup, scenarioOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../src/data/drill/drillTypes.ts";
-import { describeSetupSize } from "../../../../src/data/drill/setupText.ts";
-import { applyChange } from "../../../../src/data/drill/suggestions/applyChange.ts";
-import { listLayoutChanges } from "../../../../src/data/drill/suggestions/layoutChanges.ts";
 import { applySettings } from "../../../../src/data/scenarios/config/applySettings.ts";
+import { configOfSetup, scenarioOfSetup } from "../../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../src/drill/drillTypes.ts";
+import { describeSetupSize } from "../../../../src/drill/setupText.ts";
+import { applyChange } from "../../../../src/drill/suggestions/applyChange.ts";
+import { listLayoutChanges } from "../../../../src/drill/suggestions/layoutChanges.ts";
 
 function set(setup: ClusterSetup, flags: object): ClusterSetup {
   const result = applySettings(

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { PRESETS, type PresetName } from "../../../../src/data/databases/presets.ts";
 import { listRows, readSettings } from "../../../../src/data/databases/settings/settingTable.ts";
-import { configOfSetup, scenarioOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
 import { applySettings } from "../../../../src/data/scenarios/config/applySettings.ts";
 import { expandSettings } from "../../../../src/data/scenarios/databases/databaseSettings.ts";
+import { configOfSetup, scenarioOfSetup } from "../../../../src/drill/clusterSetup.ts";
 
 function expand(preset: PresetName, key: string, value: unknown) {
   const applied = applySettings(scenarioOfSetup({ cluster: { preset } }), [{ key, value }]);

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { findQuestionProblems, trueChoices } from "../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import {
   answerKindsOf,

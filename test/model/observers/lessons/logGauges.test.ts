@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import logRepair from "../../../../src/data/lessons/log-repair.json" with { type: "json" };
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { clientId } from "../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { formatMeasureValue } from "../../../../src/data/scenarios/lessons/lessonAnswers.ts";
 import { checkScenario, compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { DiagramRecorder } from "../../../../src/model/history/diagramRecorder.ts";
 import { Replay } from "../../../../src/model/history/replay.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";

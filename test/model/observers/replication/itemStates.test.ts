@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientIds, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { hasLog } from "../../../../src/model/cluster/replicaRuntime.ts";
 import { copyRun } from "../../../../src/model/history/copyRun.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { clientIds, replicaId } from "../../../../src/base/ids.ts";
 import { between, type Micros, seconds, ZERO } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";

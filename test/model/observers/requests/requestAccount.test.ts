@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { clientId } from "../../../../src/base/ids.ts";
 import { seconds, toSeconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import type { Run } from "../../../../src/model/cluster/run.ts";
 import { copyRun } from "../../../../src/model/history/copyRun.ts";
 import { replay } from "../../../../src/model/history/replay.ts";

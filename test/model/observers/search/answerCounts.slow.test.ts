@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { ClusterState } from "../../../../src/model/cluster/state.ts";
 import { copyRun } from "../../../../src/model/history/copyRun.ts";

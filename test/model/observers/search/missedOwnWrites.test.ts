@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { after, type Micros, millis, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { loadBuiltInScenario } from "../../../../src/data/scenarios/loadBuiltIn.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";

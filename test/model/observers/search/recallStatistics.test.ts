@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { InvariantError } from "../../../../src/base/assert.ts";
 import { clientIds, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";

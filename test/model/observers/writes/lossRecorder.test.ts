@@ -1,6 +1,6 @@
 // Tests the causes of lost writes whose acknowledgement is still on its way when a replica fails.
 import { expect, it } from "vitest";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { createRun, replay } from "../../../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import type { LossKind } from "../../../../src/model/protocol/requests/causes.ts";

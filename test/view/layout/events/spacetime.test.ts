@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../../../src/model/history/checkpointTimeline.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
 import type { Chronicle } from "../../../../src/model/protocol/events/chronicle.ts";

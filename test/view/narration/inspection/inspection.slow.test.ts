@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { nameOf } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { systemClock } from "../../../../src/host/realClock.ts";
 import { HostedSession } from "../../../../src/host/session.ts";
 import type { ChronicleMessage } from "../../../../src/model/protocol/events/chronicle.ts";

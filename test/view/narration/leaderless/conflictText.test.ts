@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import type { Run } from "../../../../src/model/cluster/run.ts";
 import { replay } from "../../../../src/model/history/replay.ts";
 import { conflictsIn } from "../../../../src/model/observers/leaderless/conflictOutcomes.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
-import { configOfSetup } from "../../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../src/data/drill/drillTypes.ts";
+import { configOfSetup } from "../../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../src/drill/drillTypes.ts";
 import { NarratedRun } from "../../../support/narratedRun.ts";
 
 /** The stories while the first node is down, just after its return, and after two rounds of hints. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";

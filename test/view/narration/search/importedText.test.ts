@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { rowPayload } from "../../../../src/data/loadedDatasets.ts";
+import { rowPayload } from "../../../../src/data/datasets/loadedDatasets.ts";
 import { formatTextBody } from "../../../../src/view/narration/search/importedText.ts";
 
 it("shows the lines after the name", () => {

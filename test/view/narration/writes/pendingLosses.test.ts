@@ -1,7 +1,7 @@
 // Between a failover and the rollback, the counter, the headline and the timeline all call the same writes at risk.
 import { beforeAll, expect, it } from "vitest";
 import { type Micros, millis, seconds } from "../../../../src/base/units.ts";
-import { datasetByName } from "../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../../../src/model/history/replay.ts";
 import { monitorOf, PAGE_MONITORING } from "../../../../src/model/observers/monitor.ts";

@@ -1,7 +1,7 @@
 // Exported metrics have Prometheus-style names, one value per row and times in virtual seconds.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { formatCsv } from "../../../../src/data/csv.ts";
+import { formatCsv } from "../../../../src/data/formats/csv.ts";
 import { createEmptyRunState, type RunState } from "../../../../src/view/store/runState.ts";
 import { buildMetricRows } from "../../../../src/view/store/timeline/metricsExport.ts";
 import { aFrame, aLeadership, r1 } from "../../../support/frames.ts";

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it, vi } from "vitest";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { runScenario } from "../../../../src/cli/headless.ts";
-import { whyPhonesCannotFollow } from "../../../../src/data/classroom/followedRun.ts";
+import { whyPhonesCannotFollow } from "../../../../src/data/link/followedRun.ts";
 import {
   FEATURE_OF_COMMAND,
   featureOfCommand,

@@ -1,6 +1,6 @@
 /** Chooses an icon for a catalogue product or a user-created product. */
-import { catalogue } from "../../../../data/catalogue.ts";
-import { productPictures } from "../../../../data/products.ts";
+import { catalogue } from "../../../../data/datasets/catalogue.ts";
+import { productPictures } from "../../../../data/datasets/products.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 
 /** Icons by keyword for lesson products, which have no catalogue category. The first match wins. */

@@ -1,7 +1,7 @@
 /** The part of the import's preview that decides how typed texts are embedded. */
 import { type ReactNode, useEffect, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
-import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
+import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
 import type { Recognition } from "../../../../data/texts/recognition.ts";
 import { EMBEDDERS, hasWords } from "../../../../data/texts/textEmbedder.ts";
 import type { TextFile } from "../../../../data/texts/textFile.ts";

@@ -3,8 +3,8 @@
  * If an existing run needs the file, the dialog resumes that run instead.
  */
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import { formatFileSize } from "../../../../data/fileSize.ts";
-import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
+import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
+import { formatFileSize } from "../../../../data/formats/fileSize.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../../../data/readers/vectorTable.ts";
 import { describeParsingChange } from "../../../../data/scenarios/requiredDataFile.ts";
 import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";

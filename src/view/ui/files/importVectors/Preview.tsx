@@ -2,9 +2,13 @@
 
 import { useEffect, useRef, useState } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import { formatFileSize } from "../../../../data/fileSize.ts";
-import { initialRowCount, type LoadedTable } from "../../../../data/loadedDatasets.ts";
-import { estimateMemoryBytes, MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } from "../../../../data/memoryEstimate.ts";
+import { initialRowCount, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
+import {
+  estimateMemoryBytes,
+  MAX_REPLICAS_WITHOUT_WARNING,
+  needsMuchMemory,
+} from "../../../../data/datasets/memoryEstimate.ts";
+import { formatFileSize } from "../../../../data/formats/fileSize.ts";
 import { EMBEDDERS } from "../../../../data/texts/textEmbedder.ts";
 import type { EmbeddedFile } from "../../../../data/texts/textFile.ts";
 import type { SearchIndexConfig } from "../../../../model/protocol/config/config.ts";

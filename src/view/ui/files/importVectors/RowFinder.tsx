@@ -1,7 +1,7 @@
 /** An autocomplete field that finds imported rows by part of their id or text. */
 import { type KeyboardEvent, useDeferredValue, useId, useMemo, useRef, useState } from "react";
-import { type FoundRows, findRows } from "../../../../data/findRows.ts";
-import { getLoadedDataset, isDatasetInMemory } from "../../../../data/loadedDatasets.ts";
+import { type FoundRows, findRows } from "../../../../data/datasets/findRows.ts";
+import { getLoadedDataset, isDatasetInMemory } from "../../../../data/datasets/loadedDatasets.ts";
 import type { DatasetItem, ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { joinLines } from "../../../narration/search/importedText.ts";
 import { useSearchFocus } from "../../shared/controls/useSearchFocus.ts";

@@ -1,6 +1,6 @@
 /** Lets the user pick an imported item as the query, which needs no embedder. */
 
-import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/embedQuery.ts";
+import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/datasets/embedQuery.ts";
 import { type DatasetItem, findTextEmbedder, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { setQuery } from "../../../controllers/search.ts";
 import { createVectorQuery } from "../../../controllers/searchQueries.ts";

@@ -1,6 +1,6 @@
 /** The file to import, which the user picks or the page fetches from its own site. */
 import { errorMessage } from "../../../../base/formatText.ts";
-import { baseName } from "../../../../data/fileReading.ts";
+import { baseName } from "../../../../data/importing/fileReading.ts";
 import { parseSameOriginUrl } from "../../shared/browser/pageUrl.ts";
 
 export interface Source {

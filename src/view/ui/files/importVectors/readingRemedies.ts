@@ -1,5 +1,5 @@
 /** Offers to read a file again with different options. */
-import type { DataFileOptions } from "../../../../data/fileReading.ts";
+import type { DataFileOptions } from "../../../../data/importing/fileReading.ts";
 import { ordinal, type ReadProblem } from "../../../../data/readers/vectorTable.ts";
 import type { RowSample } from "../../../../model/protocol/dataset.ts";
 import { formatCount } from "../../../store/format.ts";

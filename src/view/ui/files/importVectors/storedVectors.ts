@@ -1,7 +1,7 @@
 /** Saves imported vectors in browser storage, so that they survive a reload. */
 
-import { choicesIn } from "../../../../data/fileChoices.ts";
-import type { LoadedTable } from "../../../../data/loadedDatasets.ts";
+import type { LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
+import { choicesIn } from "../../../../data/importing/fileChoices.ts";
 import { findTextEmbedder } from "../../../../model/protocol/dataset.ts";
 import { VectorStorage, type VectorTableMetadata } from "../../../storage/vectorStorage.ts";
 import type { RequiredVectors } from "../../../store/uiState.ts";

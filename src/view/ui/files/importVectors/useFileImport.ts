@@ -1,9 +1,9 @@
 /** The state machine of the import dialog. The file is parsed and embedded in workers. */
 import { useEffect, useRef, useState } from "react";
 import { errorMessage, plural } from "../../../../base/formatText.ts";
-import { choicesIn } from "../../../../data/fileChoices.ts";
-import type { DataFileOptions, ImportResult } from "../../../../data/fileReading.ts";
-import { copyOfTable, type LoadedTable } from "../../../../data/loadedDatasets.ts";
+import { copyOfTable, type LoadedTable } from "../../../../data/datasets/loadedDatasets.ts";
+import { choicesIn } from "../../../../data/importing/fileChoices.ts";
+import type { DataFileOptions, ImportResult } from "../../../../data/importing/fileReading.ts";
 import { describeFileMismatch, describeTextMismatch } from "../../../../data/scenarios/requiredDataFile.ts";
 import type { OnEmbeddingProgress } from "../../../../data/texts/embeddingService.ts";
 import { pickRecognitionSamples, type Recognition } from "../../../../data/texts/recognition.ts";

@@ -1,5 +1,5 @@
 /** Keeps loaded vectors in memory as long as some run on the page, or one to undo or redo, needs them. */
-import { type LoadedTable, registerLoadedTable, unloadAllBut } from "../../../../data/loadedDatasets.ts";
+import { type LoadedTable, registerLoadedTable, unloadAllBut } from "../../../../data/datasets/loadedDatasets.ts";
 import type { DatasetName } from "../../../../model/protocol/dataset.ts";
 import type { SavedRun } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

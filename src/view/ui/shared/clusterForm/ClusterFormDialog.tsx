@@ -1,7 +1,7 @@
 /** The form that describes a cluster, for the stage and for the failover drill. */
 import { type FormEvent, type ReactNode, useMemo, useRef, useState } from "react";
 import { formatList } from "../../../../base/formatText.ts";
-import type { DrillCluster } from "../../../../data/drill/drillTypes.ts";
+import type { DrillCluster } from "../../../../drill/drillTypes.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { InputField } from "../controls/InputField.tsx";

@@ -2,9 +2,9 @@
 import { type ChangeEvent, type ReactNode, useId } from "react";
 import type { Preset } from "../../../../data/databases/presets.ts";
 import { listRows, type SettingGroup } from "../../../../data/databases/settings/settingTable.ts";
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import { describeControllerPlacement } from "../../../../data/drill/controllerText.ts";
-import { OPTION_LABELS } from "../../../../data/drill/optionLabels.ts";
+import { configOfSetup } from "../../../../drill/clusterSetup.ts";
+import { describeControllerPlacement } from "../../../../drill/controllerText.ts";
+import { OPTION_LABELS } from "../../../../drill/optionLabels.ts";
 import { FieldError } from "../controls/Field.tsx";
 import { type DraftField, fieldOfSetting, type GeneralField, OPTION_OF_FIELD } from "./clusterDraft.ts";
 import type { Choice } from "./fieldReader.ts";

@@ -1,5 +1,5 @@
 /** Reads from the form where the controller runs. The field exists only in a cluster with a controller. */
-import { listZoneNames } from "../../../../data/drill/faultTargets.ts";
+import { listZoneNames } from "../../../../drill/faultTargets.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import {
   findPlacement,

@@ -1,13 +1,13 @@
 /** Where the clients of the form's cluster send their searches, and whether they repeat them. */
 import { capitalize } from "../../../../base/formatText.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
-import { scenarioOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
-import { SEARCH_TARGETS } from "../../../../data/drill/optionLabels.ts";
-import { listSearchTargets } from "../../../../data/drill/searchTargets.ts";
-import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
 import { withoutOptions } from "../../../../data/scenarios/config/optionPaths.ts";
 import { CLIENT_OPTIONS, mergeWorkload } from "../../../../data/scenarios/databases/presetOptions.ts";
+import { scenarioOfSetup } from "../../../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
+import { SEARCH_TARGETS } from "../../../../drill/optionLabels.ts";
+import { listSearchTargets } from "../../../../drill/searchTargets.ts";
+import { presetOfSetup } from "../../../../drill/setupChanges.ts";
 import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config/config.ts";
 import type { FieldReader } from "./fieldReader.ts";
 

@@ -15,10 +15,10 @@ import {
   spellValues,
 } from "../../../../data/databases/settings/settingTable.ts";
 import type { SettingValue } from "../../../../data/databases/settings/settingValues.ts";
-import { configOfSetup, scenarioOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
 import { readOption, withOption, withoutOptions } from "../../../../data/scenarios/config/optionPaths.ts";
 import { expandSettings } from "../../../../data/scenarios/databases/databaseSettings.ts";
+import { configOfSetup, scenarioOfSetup } from "../../../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { fieldOfSetting } from "./clusterDraft.ts";
 import type { FieldFormat, FieldReader } from "./fieldReader.ts";

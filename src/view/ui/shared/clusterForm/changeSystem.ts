@@ -1,8 +1,8 @@
 /** Gives a configuration the replication settings of the database or mode that the form has selected. */
 
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
 import { pickHardware } from "../../../../data/scenarios/databases/presetConfig.ts";
 import { mode as modeCodec } from "../../../../data/scenarios/parsing/valueCodecs.ts";
+import { configOfSetup } from "../../../../drill/clusterSetup.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
 import { convertConfig, removeController } from "../../../../model/protocol/config/convertClusterType.ts";

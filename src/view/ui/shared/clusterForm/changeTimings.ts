@@ -2,7 +2,7 @@
 
 import type { Micros } from "../../../../base/units.ts";
 import type { Preset } from "../../../../data/databases/presets.ts";
-import { chooseRestartTime } from "../../../../data/drill/drillTiming.ts";
+import { chooseRestartTime } from "../../../../drill/drillTiming.ts";
 import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../model/protocol/config/config.ts";
 import { supports } from "../../../../model/protocol/config/features.ts";

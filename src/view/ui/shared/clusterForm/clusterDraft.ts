@@ -2,9 +2,9 @@
 
 import { PRESETS, type Preset, type PresetName, selectVariant } from "../../../../data/databases/presets.ts";
 import type { OptionPath } from "../../../../data/databases/settings/settingTable.ts";
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
-import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
+import { configOfSetup } from "../../../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
+import { presetOfSetup } from "../../../../drill/setupChanges.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { Failover } from "../../../controllers/failoverSettings.ts";

@@ -1,6 +1,6 @@
 /** Parses the texts of the cluster form, and collects what each field shows and what is wrong with it. */
 import { type Micros, toMillis, toSeconds } from "../../../../base/units.ts";
-import { durationTextProblem, parseDuration } from "../../../../data/scenarios/parsing/duration.ts";
+import { durationTextProblem, parseDuration } from "../../../../data/formats/duration.ts";
 import type { Limit } from "../../../../model/protocol/config/limits.ts";
 import { type DraftField, type FieldTexts, OPTION_OF_FIELD } from "./clusterDraft.ts";
 

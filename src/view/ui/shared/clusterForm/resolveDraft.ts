@@ -2,15 +2,15 @@
 
 import { deepEqual } from "../../../../base/equality.ts";
 import { MAX_REPLICAS } from "../../../../base/ids.ts";
-import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import { warnAboutMajority } from "../../../../data/drill/controllerText.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
-import { describeMemoryUse } from "../../../../data/memoryEstimate.ts";
+import { describeMemoryUse } from "../../../../data/datasets/memoryEstimate.ts";
+import { serializeDuration } from "../../../../data/formats/duration.ts";
 import { workloadRates } from "../../../../data/scenarios/config/defaults.ts";
-import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../data/scenarios/config/setupOfConfig.ts";
 import { expandSettings } from "../../../../data/scenarios/databases/databaseSettings.ts";
-import { serializeDuration } from "../../../../data/scenarios/parsing/duration.ts";
 import { warnAboutDatabase } from "../../../../data/scenarios/validation/warnings.ts";
+import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../../drill/clusterSetup.ts";
+import { warnAboutMajority } from "../../../../drill/controllerText.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
+import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../../drill/setupOfConfig.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { convertConfig } from "../../../../model/protocol/config/convertClusterType.ts";
 import { waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";

@@ -2,7 +2,7 @@
 import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
 import { SerialQueue } from "../../../../base/serialQueue.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { configForStage, describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
 import { proposeNewRun, startRun } from "../../../controllers/runLifecycle.ts";

@@ -3,7 +3,7 @@
  * initial bundle, so only lazily loaded code may import this file.
  */
 import { useMemo } from "react";
-import { itemNames } from "../../../../data/itemNames.ts";
+import { itemNames } from "../../../../data/datasets/itemNames.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";
 import { getWrittenName } from "../../../narration/itemNames.ts";
 import { getEventContext, selectClusterKind, selectHasController } from "../../../store/clusterKind.ts";

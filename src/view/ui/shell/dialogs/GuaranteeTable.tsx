@@ -1,6 +1,10 @@
 import { Check, Minus } from "lucide-react";
 import { useMemo } from "react";
-import { buildGuaranteeTables, type GuaranteeGrid, type VoidedGuarantees } from "../../../../data/guaranteeTables.ts";
+import {
+  buildGuaranteeTables,
+  type GuaranteeGrid,
+  type VoidedGuarantees,
+} from "../../../../data/comparison/guaranteeTables.ts";
 import { GUARANTEE_TITLES } from "../../../../model/protocol/guarantees/verdict.ts";
 import { RAFT_RULE_LABELS } from "../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";

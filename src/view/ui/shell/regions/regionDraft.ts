@@ -1,10 +1,10 @@
 /** The editable region layout of the Regions dialog, and its conversion to and from a run configuration. */
 import { nameOf, type ReplicaId, replicaIds } from "../../../../base/ids.ts";
 import { later, millis, toMillis } from "../../../../base/units.ts";
+import { serializeDuration } from "../../../../data/formats/duration.ts";
 import { buildRunConfig, regionPairKey } from "../../../../data/scenarios/config/buildConfig.ts";
 import { explicitLinkQuality, network as networkForm } from "../../../../data/scenarios/config/networkSchema.ts";
 import { defaultHedgeDelay } from "../../../../data/scenarios/overload/hedgeDelay.ts";
-import { serializeDuration } from "../../../../data/scenarios/parsing/duration.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../../../../data/scenarios/schema.ts";
 import {
   type ClusterConfig,

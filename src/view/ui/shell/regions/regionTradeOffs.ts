@@ -2,7 +2,7 @@
 
 import { type ReplicaId, replicaId, replicaIds } from "../../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../../base/units.ts";
-import { mayLoseWrites } from "../../../../data/dataLossRisk.ts";
+import { mayLoseWrites } from "../../../../data/comparison/dataLossRisk.ts";
 import { hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { Region, RunConfig } from "../../../../model/protocol/config/config.ts";
 import {

@@ -1,6 +1,6 @@
 /** Warns that recipients also need the imported file, and saves embedded texts for recipients without the model. */
 import type { ReactNode } from "react";
-import { copyOfTable } from "../../../../data/loadedDatasets.ts";
+import { copyOfTable } from "../../../../data/datasets/loadedDatasets.ts";
 import { type DatasetName, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { Button } from "../../shared/controls/Button.tsx";

@@ -1,8 +1,8 @@
 /** Captures the query and the search panel for a link or an autosave, and restores them without sending a search. */
 import { clientId, replicaId } from "../../../../base/ids.ts";
-import { toFirstModelVector } from "../../../../data/firstModelVector.ts";
+import { getLoadedDataset } from "../../../../data/datasets/loadedDatasets.ts";
+import { toFirstModelVector } from "../../../../data/embeddings/firstModelVector.ts";
 import { MAX_SAVED_QUERY_LENGTH, type SavedSearch } from "../../../../data/link/savedSelection.ts";
-import { getLoadedDataset } from "../../../../data/loadedDatasets.ts";
 import { decodeVectorBase64, encodeVectorBase64 } from "../../../../data/scenarios/parsing/valueCodecs.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../../../model/protocol/replication/replicaContents.ts";

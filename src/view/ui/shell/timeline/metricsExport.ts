@@ -1,6 +1,6 @@
 /** Samples the timeline's metrics for the table, and exports them as CSV or Prometheus text. */
 import { later, type Micros, micros } from "../../../../base/units.ts";
-import { formatCsv } from "../../../../data/csv.ts";
+import { formatCsv } from "../../../../data/formats/csv.ts";
 import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import { bucketLength, bucketsBetween } from "../../../layout/timeline/writeBuckets.ts";
 import { buildMetricRows, collectMetrics, type IntervalStats } from "../../../store/timeline/metricsExport.ts";

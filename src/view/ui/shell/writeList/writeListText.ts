@@ -2,7 +2,7 @@
 
 import { capitalize, plural } from "../../../../base/formatText.ts";
 import { groupBy } from "../../../../base/groupBy.ts";
-import { LOSS_WORDING, PHASE_WORDING } from "../../../../data/drill/causeWording.ts";
+import { LOSS_WORDING, PHASE_WORDING } from "../../../../drill/causeWording.ts";
 import type { PhaseKind } from "../../../../model/protocol/requests/causes.ts";
 import type { FailureStep } from "../../../../model/protocol/requests/requests.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";

@@ -1,7 +1,7 @@
 /** Sends an exercise to the phones, collects their submissions, and simulates each one in a worker. */
 import type { OfferedExercise, Roster } from "../../../../data/classroom/classMessages.ts";
-import { createPhoneRunLink } from "../../../../data/classroom/followedRun.ts";
 import { MAX_EXERCISE_LINK_LENGTH } from "../../../../data/classroom/limits.ts";
+import { createPhoneRunLink } from "../../../../data/link/followedRun.ts";
 import { inputsWithPress, toMeasurementPlan } from "../../../../data/scenarios/lessons/exerciseRuns.ts";
 import type { RunInputs } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";

@@ -4,10 +4,10 @@
  */
 import { errorMessage } from "../../../../base/formatText.ts";
 import type { LecturerRequest, RosterPhone } from "../../../../data/classroom/classMessages.ts";
-import { createPhoneRunLink, toCommitMark, whyPhonesCannotFollow } from "../../../../data/classroom/followedRun.ts";
 import { COMMIT_MARK_INTERVAL_MS, MAX_FOLLOWED_LINK_LENGTH } from "../../../../data/classroom/limits.ts";
 import { PHONE_SEARCH_RESULT_COUNT } from "../../../../data/classroom/phoneOrders.ts";
-import { embedQuery } from "../../../../data/embedQuery.ts";
+import { embedQuery } from "../../../../data/datasets/embedQuery.ts";
+import { createPhoneRunLink, toCommitMark, whyPhonesCannotFollow } from "../../../../data/link/followedRun.ts";
 import { inputsDigest } from "../../../../data/scenarios/exportScenario.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { RunInputs, RunProgress } from "../../../../model/protocol/session.ts";

@@ -1,5 +1,5 @@
 /** The best columns on each concern, shown beside the comparison table. */
-import type { Conclusion } from "../../../../data/comparisonSummary.ts";
+import type { Conclusion } from "../../../../data/comparison/comparisonSummary.ts";
 
 export function Findings({ findings }: Pick<Conclusion, "findings">) {
   if (findings.length === 0) return null;

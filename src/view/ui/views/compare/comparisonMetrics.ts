@@ -1,7 +1,7 @@
 /** Defines the metrics in the comparison table and its exports. */
 import { toSeconds } from "../../../../base/units.ts";
-import type { Figures } from "../../../../data/comparisonConcerns.ts";
-import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../../../data/metricText.ts";
+import type { Figures } from "../../../../data/comparison/comparisonConcerns.ts";
+import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "../../../../data/formats/metricText.ts";
 import type { ComparedSettings, RunMeasures } from "../../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../../model/protocol/config/config.ts";
 import { countUnsuccessful } from "../../../../model/protocol/requests/requests.ts";

@@ -8,10 +8,10 @@ import {
   type ComparedCase,
   computeShare,
   type Figures,
-} from "../../../../data/comparisonConcerns.ts";
-import { type Conclusion, concludeComparison } from "../../../../data/comparisonSummary.ts";
-import { dataLossRisk } from "../../../../data/dataLossRisk.ts";
-import { findTradeOffs } from "../../../../data/tradeOffs.ts";
+} from "../../../../data/comparison/comparisonConcerns.ts";
+import { type Conclusion, concludeComparison } from "../../../../data/comparison/comparisonSummary.ts";
+import { dataLossRisk } from "../../../../data/comparison/dataLossRisk.ts";
+import { findTradeOffs } from "../../../../data/comparison/tradeOffs.ts";
 import type { ComparedRun, ComparisonRequest, PerColumn } from "../../../../model/protocol/comparison.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";

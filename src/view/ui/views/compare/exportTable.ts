@@ -1,9 +1,9 @@
 /** Exports the comparison table as CSV with raw numbers, or as Markdown with formatted values. */
 import { toSeconds } from "../../../../base/units.ts";
-import { formatFindings } from "../../../../data/comparisonSummary.ts";
-import { formatCsv } from "../../../../data/csv.ts";
-import { escapeMarkdown, formatMarkdownTable } from "../../../../data/markdown.ts";
-import { NOT_MEASURED } from "../../../../data/metricText.ts";
+import { formatFindings } from "../../../../data/comparison/comparisonSummary.ts";
+import { formatCsv } from "../../../../data/formats/csv.ts";
+import { escapeMarkdown, formatMarkdownTable } from "../../../../data/formats/markdown.ts";
+import { NOT_MEASURED } from "../../../../data/formats/metricText.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../../model/protocol/comparison.ts";
 import { COMPARISON_METRICS, EXPORTED_SETTINGS, selectComparisonMetrics } from "./comparisonMetrics.ts";
 import { concludeRuns } from "./comparisonSummary.ts";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { TrialExplanation } from "../../../../data/drill/causeText.ts";
+import type { TrialExplanation } from "../../../../drill/causeText.ts";
 
 /** Emphasises the settings, which the sentences name in brackets. */
 export function Cause({ cause = "", blamed }: Pick<TrialExplanation, "cause" | "blamed">): ReactNode {

@@ -2,11 +2,11 @@
 
 import { X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
-import type { CellResult, DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { nameFailure } from "../../../../data/drill/failureTable.ts";
-import { describeRealFinding, isRealDamage, listRealFindings } from "../../../../data/drill/realFindings.ts";
-import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
+import { type CellText, describeCell } from "../../../../drill/drillText.ts";
+import type { CellResult, DrillColumn, DrillTable } from "../../../../drill/drillTypes.ts";
+import { nameFailure } from "../../../../drill/failureTable.ts";
+import { describeRealFinding, isRealDamage, listRealFindings } from "../../../../drill/realFindings.ts";
+import { isBadCell } from "../../../../drill/suggestions/compareCells.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { DETAIL_ID, identifyCell } from "./cellSelection.ts";

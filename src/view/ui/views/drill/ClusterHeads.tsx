@@ -1,8 +1,8 @@
 /** The rows that introduce the table's columns: the clusters' names, what tells them apart, and the figures' labels. */
 import { ChevronDown } from "lucide-react";
 import type { ReactNode } from "react";
-import { describeColumn } from "../../../../data/drill/drillAssumptions.ts";
-import type { DrillColumn } from "../../../../data/drill/drillTypes.ts";
+import { describeColumn } from "../../../../drill/drillAssumptions.ts";
+import type { DrillColumn } from "../../../../drill/drillTypes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 

@@ -1,7 +1,7 @@
 /** The buttons that copy the table's link and its Markdown. If the browser refuses, the text appears in a field. */
 import { Check, Copy, Link } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { copyToClipboard } from "../../shared/controls/clipboard.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";

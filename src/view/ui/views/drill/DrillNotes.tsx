@@ -1,10 +1,10 @@
 /** How to read the table, what each cluster assumes, and how its preset differs from the real database. */
 import type { ReactNode } from "react";
 import { groupBy } from "../../../../base/groupBy.ts";
-import { DIFFERENCES_TITLE, describeColumn, describeMethod } from "../../../../data/drill/drillAssumptions.ts";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { presetOfSetup } from "../../../../data/drill/setupChanges.ts";
-import { compareWithDefaults } from "../../../../data/drill/vendorDefaults.ts";
+import { DIFFERENCES_TITLE, describeColumn, describeMethod } from "../../../../drill/drillAssumptions.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
+import { presetOfSetup } from "../../../../drill/setupChanges.ts";
+import { compareWithDefaults } from "../../../../drill/vendorDefaults.ts";
 
 function Points({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (

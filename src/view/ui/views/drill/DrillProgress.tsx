@@ -1,7 +1,7 @@
 /** How far the table is, with a button that cancels, continues or retries it. */
 import type { ReactNode } from "react";
-import { hasManyShards } from "../../../../data/drill/drillPlan.ts";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { hasManyShards } from "../../../../drill/drillPlan.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { getDrillSession } from "./drillSession.ts";

@@ -2,10 +2,10 @@
 import { Plus } from "lucide-react";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { summarizeDrill } from "../../../../data/drill/drillHeadline.ts";
-import { MAX_DRILL_CLUSTERS } from "../../../../data/drill/drillPlan.ts";
-import type { ClusterSetup, DrillCluster, DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { describeSetupSize, nameSetup } from "../../../../data/drill/setupText.ts";
+import { summarizeDrill } from "../../../../drill/drillHeadline.ts";
+import { MAX_DRILL_CLUSTERS } from "../../../../drill/drillPlan.ts";
+import type { ClusterSetup, DrillCluster, DrillTable } from "../../../../drill/drillTypes.ts";
+import { describeSetupSize, nameSetup } from "../../../../drill/setupText.ts";
 import { LARGE_VIEWPORT, PHONE_VIEWPORT, WIDE_TABLE_VIEWPORT } from "../../shared/browser/breakpoints.ts";
 import { ClusterFormDialog } from "../../shared/clusterForm/ClusterFormDialog.tsx";
 import { Button } from "../../shared/controls/Button.tsx";

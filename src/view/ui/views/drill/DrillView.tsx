@@ -1,8 +1,8 @@
 /** The failover drill as a main view. It asks for the first cluster, or reads a link, and then shows the table. */
 import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
-import { readDrillLink } from "../../../../data/drill/drillLink.ts";
-import type { ClusterSetup } from "../../../../data/drill/drillTypes.ts";
+import { readDrillLink } from "../../../../drill/drillLink.ts";
+import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { readOpenSetup } from "../../../controllers/openCluster.ts";
 import { stopPresenting } from "../../shared/actions/dismissibleLayers.ts";

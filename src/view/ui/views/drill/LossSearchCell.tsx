@@ -1,8 +1,8 @@
 /** One cluster's search for the shortest sequence of faults that loses a write. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { plural } from "../../../../base/formatText.ts";
-import type { DrillColumn, LossSearch } from "../../../../data/drill/drillTypes.ts";
-import { describeCancelledSearch, describeLossSearch } from "../../../../data/drill/lossSearchText.ts";
+import type { DrillColumn, LossSearch } from "../../../../drill/drillTypes.ts";
+import { describeCancelledSearch, describeLossSearch } from "../../../../drill/lossSearchText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";

@@ -1,6 +1,6 @@
 /** One bar for each replica or machine, which shows when it was down and when its answers were wrong. */
 import type { ReactNode } from "react";
-import type { TrialSearches } from "../../../../data/drill/drillTypes.ts";
+import type { TrialSearches } from "../../../../drill/drillTypes.ts";
 import { buildMemberChart } from "./memberChart.ts";
 import { TimeBar } from "./TimeBar.tsx";
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import { earlier, later } from "../../../../base/units.ts";
-import { formatPhase, listVisiblePhases, type TrialExplanation } from "../../../../data/drill/causeText.ts";
+import { formatPhase, listVisiblePhases, type TrialExplanation } from "../../../../drill/causeText.ts";
 import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import { type BarPart, measureShare } from "./barParts.ts";
 import { TimeBar } from "./TimeBar.tsx";

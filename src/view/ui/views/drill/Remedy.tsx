@@ -2,9 +2,9 @@
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { drawConclusion } from "../../../../data/drill/conclusion.ts";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { describeOtherLosses, UNTESTED_REMEDY } from "../../../../data/drill/suggestions/remedy.ts";
+import { drawConclusion } from "../../../../drill/conclusion.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
+import { describeOtherLosses, UNTESTED_REMEDY } from "../../../../drill/suggestions/remedy.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { identifyCell } from "./cellSelection.ts";

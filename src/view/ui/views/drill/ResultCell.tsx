@@ -3,12 +3,12 @@
 import { ChevronRight } from "lucide-react";
 import type { ReactNode } from "react";
 import { abbreviateWarnings } from "../../../../data/databases/cellWarnings.ts";
-import { type CellText, describeCell } from "../../../../data/drill/drillText.ts";
-import type { CellResult, DrillCell, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { nameFailure } from "../../../../data/drill/failureTable.ts";
-import { isConfirmed, isRealDamage, listRealFindings } from "../../../../data/drill/realFindings.ts";
-import { describeSearches, type SearchTone } from "../../../../data/drill/searches/searchText.ts";
-import { listCellWarnings } from "../../../../data/drill/warnedResults.ts";
+import { type CellText, describeCell } from "../../../../drill/drillText.ts";
+import type { CellResult, DrillCell, DrillColumn } from "../../../../drill/drillTypes.ts";
+import { nameFailure } from "../../../../drill/failureTable.ts";
+import { isConfirmed, isRealDamage, listRealFindings } from "../../../../drill/realFindings.ts";
+import { describeSearches, type SearchTone } from "../../../../drill/searches/searchText.ts";
+import { listCellWarnings } from "../../../../drill/warnedResults.ts";
 import { DETAIL_ID } from "./cellSelection.ts";
 
 interface ResultCellProps {

@@ -1,9 +1,9 @@
 /** The drill's table: one row for each failure, one column for each cluster, and the details below the selected row. */
 
 import { Fragment, type ReactNode } from "react";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import { FAILURE_IDS } from "../../../../data/drill/failures.ts";
-import { nameFailure } from "../../../../data/drill/failureTable.ts";
+import { FAILURE_IDS } from "../../../../data/databases/failures.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
+import { nameFailure } from "../../../../drill/failureTable.ts";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { CellDetail } from "./CellDetail.tsx";
 import { ClusterFacts, ClusterNames, type ColumnActions, FigureLabels } from "./ClusterHeads.tsx";

@@ -1,8 +1,8 @@
 /** Why a cell's searches failed or were wrong: the cause, the picture and the three findings. */
 import { Fragment, type ReactNode } from "react";
-import type { CellResult, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { blameSearches } from "../../../../data/drill/searches/searchCauseText.ts";
-import { listSearchFindings, type SearchTone } from "../../../../data/drill/searches/searchText.ts";
+import type { CellResult, DrillColumn } from "../../../../drill/drillTypes.ts";
+import { blameSearches } from "../../../../drill/searches/searchCauseText.ts";
+import { listSearchFindings, type SearchTone } from "../../../../drill/searches/searchText.ts";
 import { Cause } from "./Cause.tsx";
 import { MemberBars } from "./MemberBars.tsx";
 

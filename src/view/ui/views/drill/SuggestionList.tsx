@@ -3,15 +3,15 @@ import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { plural } from "../../../../base/formatText.ts";
-import { hasManyShards } from "../../../../data/drill/drillPlan.ts";
-import type { DrillColumn, DrillTable } from "../../../../data/drill/drillTypes.ts";
+import { hasManyShards } from "../../../../drill/drillPlan.ts";
+import type { DrillColumn, DrillTable } from "../../../../drill/drillTypes.ts";
 import {
   describeGain,
   describeNoSuggestion,
   describePrice,
   PRICE_CAVEAT,
-} from "../../../../data/drill/suggestions/suggestionText.ts";
-import type { Suggestion, SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
+} from "../../../../drill/suggestions/suggestionText.ts";
+import type { Suggestion, SuggestionSearch } from "../../../../drill/suggestions/suggestionTypes.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";

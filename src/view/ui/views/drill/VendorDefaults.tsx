@@ -1,9 +1,9 @@
 /** The row that says where each cluster is safer than a default installation. It precedes the results even on a phone. */
 import { type ReactNode, useMemo } from "react";
-import type { ClusterSetup, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { nameSystem } from "../../../../data/drill/setupText.ts";
-import { applyChange } from "../../../../data/drill/suggestions/applyChange.ts";
-import { compareWithDefaults } from "../../../../data/drill/vendorDefaults.ts";
+import type { ClusterSetup, DrillColumn } from "../../../../drill/drillTypes.ts";
+import { nameSystem } from "../../../../drill/setupText.ts";
+import { applyChange } from "../../../../drill/suggestions/applyChange.ts";
+import { compareWithDefaults } from "../../../../drill/vendorDefaults.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 import { findPlace, withCluster } from "./clusterList.ts";

@@ -1,9 +1,9 @@
 /** Why a cell's writes stopped or were lost, and what real servers did. */
 import { Fragment, type ReactNode, useMemo } from "react";
-import { explainRisk, explainTrial, listExplainedRuns } from "../../../../data/drill/causeText.ts";
-import { describeTrial, NOT_GUARANTEED } from "../../../../data/drill/drillText.ts";
-import type { CellResult, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { describeRecordedRuns } from "../../../../data/drill/recordedRuns.ts";
+import { explainRisk, explainTrial, listExplainedRuns } from "../../../../drill/causeText.ts";
+import { describeTrial, NOT_GUARANTEED } from "../../../../drill/drillText.ts";
+import type { CellResult, DrillColumn } from "../../../../drill/drillTypes.ts";
+import { describeRecordedRuns } from "../../../../drill/recordedRuns.ts";
 import { Cause } from "./Cause.tsx";
 import { PhaseBars } from "./PhaseBars.tsx";
 import { WatchButton } from "./WatchButton.tsx";

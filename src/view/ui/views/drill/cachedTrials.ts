@@ -1,6 +1,6 @@
 /** The page's runner of trials. It answers from memory or from the browser's storage, and starts workers only for the other tasks. */
 import { LruCache } from "../../../../base/lruCache.ts";
-import type { OpenTrialPool, TrialPool, TrialResult, TrialTask } from "../../../../data/drill/drillTypes.ts";
+import type { OpenTrialPool, TrialPool, TrialResult, TrialTask } from "../../../../drill/drillTypes.ts";
 import type { TrialStorage } from "../../../storage/trialStorage.ts";
 
 /** Enough for a table of three clusters and a search of the longest kind for each. A result takes about 2 kB. */

@@ -1,5 +1,5 @@
 /** Keeps the selected cell valid while the table's columns change. */
-import type { DrillColumn } from "../../../../data/drill/drillTypes.ts";
+import type { DrillColumn } from "../../../../drill/drillTypes.ts";
 import type { SelectedCell } from "./drillState.ts";
 
 /** The cell, or undefined if the table lacks its column or the failure does not apply there. */

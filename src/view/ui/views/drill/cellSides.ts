@@ -1,7 +1,7 @@
 /** A cell has two sides, its writes and its searches. The details lead with the worse side, and fold the other. */
-import { areSearchesWorse, formatRange, harmsSearches, hasLoss } from "../../../../data/drill/cellResult.ts";
-import { formatOutage } from "../../../../data/drill/drillText.ts";
-import type { CellResult, FailureTrial } from "../../../../data/drill/drillTypes.ts";
+import { areSearchesWorse, formatRange, harmsSearches, hasLoss } from "../../../../drill/cellResult.ts";
+import { formatOutage } from "../../../../drill/drillText.ts";
+import type { CellResult, FailureTrial } from "../../../../drill/drillTypes.ts";
 
 export type CellSide = "writes" | "searches";
 

@@ -2,11 +2,11 @@
 
 import { deepEqual } from "../../../../base/equality.ts";
 import { plural } from "../../../../base/formatText.ts";
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import { MAX_DRILL_CLUSTERS, planColumn } from "../../../../data/drill/drillPlan.ts";
-import type { ClusterSetup, DrillCluster, DrillColumn } from "../../../../data/drill/drillTypes.ts";
-import { configWithoutVectors, presetOfSetup } from "../../../../data/drill/setupChanges.ts";
-import { chooseDistinctName, nameSetup } from "../../../../data/drill/setupText.ts";
+import { configOfSetup } from "../../../../drill/clusterSetup.ts";
+import { MAX_DRILL_CLUSTERS, planColumn } from "../../../../drill/drillPlan.ts";
+import type { ClusterSetup, DrillCluster, DrillColumn } from "../../../../drill/drillTypes.ts";
+import { configWithoutVectors, presetOfSetup } from "../../../../drill/setupChanges.ts";
+import { chooseDistinctName, nameSetup } from "../../../../drill/setupText.ts";
 
 /** What tells a default name from the same name of another column. */
 const DISTINCTION = /(, \d+ replicas?)?( \(\d\))?$/;

@@ -1,6 +1,6 @@
 /** Starts, cancels and suspends the drill's computations, and publishes their progress. */
 import { errorMessage } from "../../../../base/formatText.ts";
-import type { TrialRunner } from "../../../../data/drill/drillTypes.ts";
+import type { TrialRunner } from "../../../../drill/drillTypes.ts";
 import type { CachedTrials } from "./cachedTrials.ts";
 import type { Work } from "./drillState.ts";
 

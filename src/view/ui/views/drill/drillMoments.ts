@@ -1,7 +1,7 @@
 /** Lists the moments of a drill's run at which the large button stops. */
 import { after, earlier, type Micros, millis } from "../../../../base/units.ts";
+import { parseDuration } from "../../../../data/formats/duration.ts";
 import type { ActionFile } from "../../../../data/scenarios/actions/actionSchema.ts";
-import { parseDuration } from "../../../../data/scenarios/parsing/duration.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
 import type { PhaseKind, TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import type { DrillMoment } from "../../../store/drillResult.ts";

@@ -1,15 +1,15 @@
 /** The page's drill: its table and searches, and the work on them. It outlives the view, so returning computes nothing. */
 import { createStore } from "zustand/vanilla";
-import type { LinkedCluster } from "../../../../data/drill/drillLink.ts";
-import { planDrill } from "../../../../data/drill/drillPlan.ts";
-import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../../data/drill/drillTypes.ts";
-import { createLossSearch, findShortestLoss } from "../../../../data/drill/lossSearch.ts";
-import { runDrill } from "../../../../data/drill/runDrill.ts";
-import { isBadCell } from "../../../../data/drill/suggestions/compareCells.ts";
-import { findSuggestions, NO_SUGGESTIONS_YET } from "../../../../data/drill/suggestions/findSuggestions.ts";
-import { findRemedy, findRemedyColumn } from "../../../../data/drill/suggestions/remedy.ts";
-import type { SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
-import { findWorstFailure } from "../../../../data/drill/worstFailure.ts";
+import type { LinkedCluster } from "../../../../drill/drillLink.ts";
+import { planDrill } from "../../../../drill/drillPlan.ts";
+import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../../drill/drillTypes.ts";
+import { createLossSearch, findShortestLoss } from "../../../../drill/lossSearch.ts";
+import { runDrill } from "../../../../drill/runDrill.ts";
+import { isBadCell } from "../../../../drill/suggestions/compareCells.ts";
+import { findSuggestions, NO_SUGGESTIONS_YET } from "../../../../drill/suggestions/findSuggestions.ts";
+import { findRemedy, findRemedyColumn } from "../../../../drill/suggestions/remedy.ts";
+import type { SuggestionSearch } from "../../../../drill/suggestions/suggestionTypes.ts";
+import { findWorstFailure } from "../../../../drill/worstFailure.ts";
 import { createTrialStorage } from "../../../storage/trialStorage.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { CachedTrials } from "./cachedTrials.ts";

@@ -1,7 +1,8 @@
 /** What the page knows about its drill: the table and the searches, each with the status of its computation. */
-import type { DrillColumn, DrillTable, LossSearch } from "../../../../data/drill/drillTypes.ts";
-import type { FailureId } from "../../../../data/drill/failures.ts";
-import type { SuggestionSearch } from "../../../../data/drill/suggestions/suggestionTypes.ts";
+
+import type { FailureId } from "../../../../data/databases/failures.ts";
+import type { DrillColumn, DrillTable, LossSearch } from "../../../../drill/drillTypes.ts";
+import type { SuggestionSearch } from "../../../../drill/suggestions/suggestionTypes.ts";
 
 /** A computation and its result so far. */
 export type Work<Value> = { readonly value: Value } & (

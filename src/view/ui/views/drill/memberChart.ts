@@ -1,9 +1,9 @@
 /** Lays out the picture of which replica or machine gave wrong answers when. */
 import { formatCount, plural } from "../../../../base/formatText.ts";
 import { earlier, type Micros, micros, seconds, toSeconds } from "../../../../base/units.ts";
-import type { TrialSearches } from "../../../../data/drill/drillTypes.ts";
-import { describeSpan } from "../../../../data/drill/searches/searchText.ts";
-import type { MemberSpan } from "../../../../data/drill/searches/searchTypes.ts";
+import type { TrialSearches } from "../../../../drill/drillTypes.ts";
+import { describeSpan } from "../../../../drill/searches/searchText.ts";
+import type { MemberSpan } from "../../../../drill/searches/searchTypes.ts";
 import type { TimeSpan } from "../../../../model/protocol/requests/causes.ts";
 import { type BarPart, measureShare } from "./barParts.ts";
 

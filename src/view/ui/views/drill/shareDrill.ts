@@ -1,9 +1,9 @@
 /** The link and the Markdown for the table as it is now. */
-import { drillLinkFragment } from "../../../../data/drill/drillLink.ts";
-import { formatDrillMarkdown } from "../../../../data/drill/drillMarkdown.ts";
-import type { DrillTable } from "../../../../data/drill/drillTypes.ts";
-import type { ColumnSuggestions } from "../../../../data/drill/explanationText.ts";
-import { findWorstFailure } from "../../../../data/drill/worstFailure.ts";
+import { drillLinkFragment } from "../../../../drill/drillLink.ts";
+import { formatDrillMarkdown } from "../../../../drill/drillMarkdown.ts";
+import type { DrillTable } from "../../../../drill/drillTypes.ts";
+import type { ColumnSuggestions } from "../../../../drill/explanationText.ts";
+import { findWorstFailure } from "../../../../drill/worstFailure.ts";
 import { buildShareUrl } from "../../shared/controls/LinkField.tsx";
 import { type DrillState, type Searches, type SelectedCell, searchKey, suggestionKey } from "./drillState.ts";
 

@@ -1,8 +1,8 @@
 /** Opens one of the drill's runs on the stage, or downloads it if the stage cannot show its cluster. */
 
-import { configOfSetup } from "../../../../data/drill/clusterSetup.ts";
-import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../../data/drill/drillTypes.ts";
 import type { ScenarioFile } from "../../../../data/scenarios/schema.ts";
+import { configOfSetup } from "../../../../drill/clusterSetup.ts";
+import type { ClusterSetup, DrillColumn, FailureTrial } from "../../../../drill/drillTypes.ts";
 import { findOwnRun, isDrillShown } from "../../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { queueRunChange } from "../../../controllers/runChangeQueue.ts";

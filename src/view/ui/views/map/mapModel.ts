@@ -2,8 +2,8 @@
 
 import type { Quadtree } from "d3";
 import type { ReplicaId } from "../../../../base/ids.ts";
-import { colourOfEmbedding } from "../../../../data/colours.ts";
-import { toFirstModelVector } from "../../../../data/firstModelVector.ts";
+import { colourOfEmbedding } from "../../../../data/datasets/colours.ts";
+import { toFirstModelVector } from "../../../../data/embeddings/firstModelVector.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import {
   type Holdings,

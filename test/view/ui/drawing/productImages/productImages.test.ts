@@ -1,7 +1,7 @@
 // Tests how products are matched to icons.
 import { expect, test } from "vitest";
-import { catalogue } from "../../../../../src/data/catalogue.ts";
-import { catalogueTexts } from "../../../../../src/data/products.ts";
+import { catalogue } from "../../../../../src/data/datasets/catalogue.ts";
+import { catalogueTexts } from "../../../../../src/data/datasets/products.ts";
 import { findProductImage } from "../../../../../src/view/ui/drawing/productImages/findProductImage.ts";
 import drawings from "../../../../../src/view/ui/drawing/productImages/goods.svg?raw";
 

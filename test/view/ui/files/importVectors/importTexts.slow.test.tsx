@@ -1,7 +1,11 @@
 // Imports texts through the dialog, and types queries and writes for them.
 import { act, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
+import {
+  getLoadedDataset,
+  registerLoadedTable,
+  unloadAllBut,
+} from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { EmbeddingService } from "../../../../../src/data/texts/embeddingService.ts";
 import { lexicalEmbedder, type TextEmbedder } from "../../../../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../../../../src/data/texts/textFile.ts";

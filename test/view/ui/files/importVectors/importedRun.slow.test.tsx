@@ -3,7 +3,11 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { getLoadedDataset, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
+import {
+  getLoadedDataset,
+  registerLoadedTable,
+  unloadAllBut,
+} from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import { openResult } from "../../../../../src/view/controllers/search.ts";

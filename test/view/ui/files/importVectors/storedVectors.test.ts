@@ -2,7 +2,11 @@
 import "fake-indexeddb/auto";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { isDatasetInMemory, registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
+import {
+  isDatasetInMemory,
+  registerLoadedTable,
+  unloadAllBut,
+} from "../../../../../src/data/datasets/loadedDatasets.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";

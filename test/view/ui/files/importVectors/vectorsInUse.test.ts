@@ -1,7 +1,7 @@
 // Checks that imported vectors stay in memory only while the open run, a branch, undo or redo needs them.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
+import { isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import type { DatasetName } from "../../../../../src/model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";

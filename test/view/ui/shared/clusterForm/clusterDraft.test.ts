@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
-import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
+import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
+import { hasSameSettings } from "../../../../../src/drill/setupOfConfig.ts";
 import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config/config.ts";
 import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
 import {

@@ -1,5 +1,5 @@
 import { PRESETS } from "../../../../../src/data/databases/presets.ts";
-import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
+import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import type { Purpose } from "../../../../../src/view/ui/shared/clusterForm/changeSize.ts";
 import {
   type ClusterDraft,

@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
-import { hasSameSettings } from "../../../../../src/data/scenarios/config/setupOfConfig.ts";
+import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
+import { hasSameSettings } from "../../../../../src/drill/setupOfConfig.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { readOpenConfig, readOpenSetup } from "../../../../../src/view/controllers/openCluster.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";

@@ -2,8 +2,8 @@
 import { screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
-import type { ClusterSetup } from "../../../../../src/data/drill/drillTypes.ts";
+import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import { buildSettingItems } from "../../../../../src/view/ui/shell/palette/settingItems.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderPanel } from "../../../../support/renderPanel.tsx";

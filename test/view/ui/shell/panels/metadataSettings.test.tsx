@@ -1,7 +1,7 @@
 import { screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import { configOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
+import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import { DEFAULT_METADATA } from "../../../../../src/model/protocol/leaderless/metadata.ts";
 import { healthyTrio } from "../../../../support/frames.ts";
 import { renderPanel } from "../../../../support/renderPanel.tsx";

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, type ReplicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { registerLoadedTable, unloadAllBut } from "../../../../../src/data/loadedDatasets.ts";
+import { registerLoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import {
   openResult,

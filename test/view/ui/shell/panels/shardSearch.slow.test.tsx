@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { HostedShardedRun } from "../../../../../src/host/hostedShardedRun.ts";
 import { mirrorOf } from "../../../../../src/model/observers/replication/replicaMirror.ts";
 import { setQuery, updateSearch } from "../../../../../src/view/controllers/search.ts";

@@ -4,9 +4,9 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { nextFraction, rngStream } from "../../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
-import { drillLinkFragment } from "../../../../../src/data/drill/drillLink.ts";
 import { linkFragment } from "../../../../../src/data/link/link.ts";
 import { markAllScripted } from "../../../../../src/data/scenarios/actions/scriptedCommands.ts";
+import { drillLinkFragment } from "../../../../../src/drill/drillLink.ts";
 import { firstPageRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { DEFAULT_SHARDS } from "../../../../../src/model/protocol/shards/shards.ts";
 import { stripContentParams } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";

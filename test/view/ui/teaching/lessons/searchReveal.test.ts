@@ -1,7 +1,7 @@
 // Checks which search each lesson step shows.
 import { expect, it } from "vitest";
 import { clientId } from "../../../../../src/base/ids.ts";
-import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { planScenes } from "../../../../../src/model/history/scenePlan.ts";
 import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";

@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { micros, seconds } from "../../../../../src/base/units.ts";
-import { formatFindings } from "../../../../../src/data/comparisonSummary.ts";
-import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { formatFindings } from "../../../../../src/data/comparison/comparisonSummary.ts";
+import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import {
   type ComparedRun,

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { readLink } from "../../../../../src/data/link/link.ts";
 import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
 import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";

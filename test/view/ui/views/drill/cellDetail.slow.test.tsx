@@ -1,9 +1,9 @@
 // The selected cell's cause and suggestions, with real trials.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { drillLinkFragment, type LinkedCluster } from "../../../../../src/data/drill/drillLink.ts";
-import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../../src/data/drill/drillTypes.ts";
-import { runTrial } from "../../../../../src/data/drill/runTrial.ts";
+import { drillLinkFragment, type LinkedCluster } from "../../../../../src/drill/drillLink.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../../src/drill/drillTypes.ts";
+import { runTrial } from "../../../../../src/drill/runTrial.ts";
 import { createInThreadPool } from "../../../../../src/host/workerPool.ts";
 import { createWorkers } from "../../../../support/drillWorkers.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";

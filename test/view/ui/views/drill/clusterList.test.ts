@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
-import { applyChange } from "../../../../../src/data/drill/suggestions/applyChange.ts";
-import { compareWithDefaults } from "../../../../../src/data/drill/vendorDefaults.ts";
+import { applyChange } from "../../../../../src/drill/suggestions/applyChange.ts";
+import { compareWithDefaults } from "../../../../../src/drill/vendorDefaults.ts";
 import { findPlace } from "../../../../../src/view/ui/views/drill/clusterList.ts";
 import { planSetups } from "../../../../support/drills.ts";
 

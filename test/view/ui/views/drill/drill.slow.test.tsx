@@ -4,7 +4,7 @@ import type { UserEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../../src/data/drill/drillLink.ts";
+import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../../src/drill/drillLink.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
 import { queueRunChange } from "../../../../../src/view/controllers/runChangeQueue.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";

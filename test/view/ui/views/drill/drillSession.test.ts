@@ -3,7 +3,7 @@ import "fake-indexeddb/auto";
 import { IDBFactory } from "fake-indexeddb";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
-import type { LinkedCluster } from "../../../../../src/data/drill/drillLink.ts";
+import type { LinkedCluster } from "../../../../../src/drill/drillLink.ts";
 import { TrialStorage } from "../../../../../src/view/storage/trialStorage.ts";
 import { DrillSession } from "../../../../../src/view/ui/views/drill/drillSession.ts";
 import { createWorkers } from "../../../../support/drillWorkers.ts";

@@ -1,7 +1,7 @@
 // What the drill's link and a reload carry, and what a search says while it waits.
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { drillLinkFragment, type LinkedCluster } from "../../../../../src/data/drill/drillLink.ts";
+import { drillLinkFragment, type LinkedCluster } from "../../../../../src/drill/drillLink.ts";
 import { loadShownDrill } from "../../../../../src/view/storage/shownDrill.ts";
 import DrillView from "../../../../../src/view/ui/views/drill/DrillView.tsx";
 import { getDrillSession } from "../../../../../src/view/ui/views/drill/drillSession.ts";

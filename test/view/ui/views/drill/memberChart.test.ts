@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
-import type { MemberSpan } from "../../../../../src/data/drill/searches/searchTypes.ts";
+import type { MemberSpan } from "../../../../../src/drill/searches/searchTypes.ts";
 import { buildMemberChart } from "../../../../../src/view/ui/views/drill/memberChart.ts";
 
 const FAULT_SECONDS = 47;

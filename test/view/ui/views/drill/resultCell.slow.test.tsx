@@ -1,8 +1,8 @@
 import { render, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
-import { planColumn } from "../../../../../src/data/drill/drillPlan.ts";
-import { runColumn } from "../../../../../src/data/drill/runDrill.ts";
-import { runTrial } from "../../../../../src/data/drill/runTrial.ts";
+import { planColumn } from "../../../../../src/drill/drillPlan.ts";
+import { runColumn } from "../../../../../src/drill/runDrill.ts";
+import { runTrial } from "../../../../../src/drill/runTrial.ts";
 import { createInThreadPool } from "../../../../../src/host/workerPool.ts";
 import { ResultCell } from "../../../../../src/view/ui/views/drill/ResultCell.tsx";
 

@@ -3,11 +3,11 @@
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { scenarioOfSetup } from "../../../../../src/data/drill/clusterSetup.ts";
-import { listCellTasks } from "../../../../../src/data/drill/drillPlan.ts";
-import type { ClusterSetup, TrialSearches } from "../../../../../src/data/drill/drillTypes.ts";
-import type { FailureId } from "../../../../../src/data/drill/failures.ts";
-import { runFailureTrial } from "../../../../../src/data/drill/failureTrial.ts";
+import type { FailureId } from "../../../../../src/data/databases/failures.ts";
+import { scenarioOfSetup } from "../../../../../src/drill/clusterSetup.ts";
+import { listCellTasks } from "../../../../../src/drill/drillPlan.ts";
+import type { ClusterSetup, TrialSearches } from "../../../../../src/drill/drillTypes.ts";
+import { runFailureTrial } from "../../../../../src/drill/failureTrial.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
 import { seekTo } from "../../../../../src/view/controllers/seek.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";

@@ -1,7 +1,7 @@
 // Tests incremental updates of the embedding map's items, positions and states.
 import { describe, expect, it } from "vitest";
 import { ZERO } from "../../../../../src/base/units.ts";
-import { embedColour } from "../../../../../src/data/colours.ts";
+import { embedColour } from "../../../../../src/data/datasets/colours.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,
   type AcknowledgedItemState,

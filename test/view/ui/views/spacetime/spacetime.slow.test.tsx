@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../../src/base/units.ts";
-import { datasetByName } from "../../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../../src/data/datasets/dataset.ts";
 import { Timeline } from "../../../../../src/model/history/checkpointTimeline.ts";
 import { explain } from "../../../../../src/model/history/explain.ts";
 import { DEFAULT_CLUSTER, defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";

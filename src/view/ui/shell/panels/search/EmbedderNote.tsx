@@ -1,6 +1,6 @@
 /** Says how a typed query is matched with imported items. */
 import type { ReactNode } from "react";
-import { tokenize, weighWords } from "../../../../../data/lexicalEmbedder.ts";
+import { tokenize, weighWords } from "../../../../../data/embeddings/lexicalEmbedder.ts";
 import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";

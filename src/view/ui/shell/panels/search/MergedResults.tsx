@@ -1,6 +1,6 @@
 /** The results of a search across shards, with the missing ones at the places that they should have had. */
 import type { ReactNode } from "react";
-import { initialItemPayload, itemNames } from "../../../../../data/itemNames.ts";
+import { initialItemPayload, itemNames } from "../../../../../data/datasets/itemNames.ts";
 import { compareVersions, type Item } from "../../../../../model/protocol/item.ts";
 import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";

@@ -1,7 +1,7 @@
 /** The parts that previews and sent searches share: a product's row, and the line that names the results' source. */
 
 import type { ReactNode } from "react";
-import { initialItemPayload } from "../../../../../data/itemNames.ts";
+import { initialItemPayload } from "../../../../../data/datasets/itemNames.ts";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { formatTextBody } from "../../../../narration/search/importedText.ts";

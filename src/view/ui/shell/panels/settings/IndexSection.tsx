@@ -1,6 +1,6 @@
 /** Settings for exact or HNSW search, with a report of each replica's recall. */
 
-import { describeIndexMemory } from "../../../../../data/memoryEstimate.ts";
+import { describeIndexMemory } from "../../../../../data/datasets/memoryEstimate.ts";
 import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type {

@@ -1,7 +1,7 @@
 /** The head of the Write panel, which shows the followed item and chooses another. */
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { itemNames } from "../../../../../data/itemNames.ts";
+import { itemNames } from "../../../../../data/datasets/itemNames.ts";
 import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
 import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { formatTextBody } from "../../../../narration/search/importedText.ts";

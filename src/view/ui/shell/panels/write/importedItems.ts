@@ -1,6 +1,6 @@
 /** Looks up single items in an imported file, which can have too many rows to list. */
 import { logIndex, term } from "../../../../../base/ids.ts";
-import { getLoadedDataset, isDatasetInMemory } from "../../../../../data/loadedDatasets.ts";
+import { getLoadedDataset, isDatasetInMemory } from "../../../../../data/datasets/loadedDatasets.ts";
 import type { DatasetItem, ImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../model/protocol/item.ts";
 import type { Receipt } from "../../../../../model/protocol/requests/receipt.ts";

@@ -1,9 +1,9 @@
 /** Validates the write form and turns it into a write with an embedding. */
 import * as z from "zod/mini";
-import { parseColour } from "../../../../../data/colours.ts";
-import { tryNormalize } from "../../../../../data/embedding.ts";
-import { embedProduct, embedQuery } from "../../../../../data/embedQuery.ts";
-import { rowPayload } from "../../../../../data/loadedDatasets.ts";
+import { parseColour } from "../../../../../data/datasets/colours.ts";
+import { embedProduct, embedQuery } from "../../../../../data/datasets/embedQuery.ts";
+import { rowPayload } from "../../../../../data/datasets/loadedDatasets.ts";
+import { tryNormalize } from "../../../../../data/embeddings/embedding.ts";
 import type { WriteDraft } from "../../../../../model/protocol/commands.ts";
 import type { ShopEmbedding } from "../../../../../model/protocol/config/config.ts";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";

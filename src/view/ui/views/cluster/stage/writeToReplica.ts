@@ -1,6 +1,6 @@
 /** Lets a client write to a particular replica. A follower refuses this and names the leader. */
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import { datasetForWorkload } from "../../../../../data/dataset.ts";
+import { datasetForWorkload } from "../../../../../data/datasets/dataset.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
 import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";

@@ -2,7 +2,7 @@
 import { act, screen, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import type { Micros } from "../../../../../../src/base/units.ts";
-import { datasetByName } from "../../../../../../src/data/dataset.ts";
+import { datasetByName } from "../../../../../../src/data/datasets/dataset.ts";
 import { createLessonProgress } from "../../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";

@@ -1,0 +1,230 @@
+/** Writes the conclusion of a comparison: the winner if there is one, and the best cases on each concern. */
+import { formatCount, formatList } from "../../base/formatText.ts";
+import { type Group, groupBy } from "../../base/groupBy.ts";
+import { formatMetricShare } from "../formats/metricText.ts";
+import {
+  acknowledgedNothing,
+  answeredNothing,
+  CONCERNS,
+  type ComparedCase,
+  type Concern,
+  type Figures,
+} from "./comparisonConcerns.ts";
+import {
+  type Difference,
+  findTradeOffs,
+  isClearlyBehind,
+  listUnbeaten,
+  minSeedsForSignificance,
+  type TradeOffs,
+} from "./tradeOffs.ts";
+
+export interface Conclusion {
+  readonly verdict: string;
+  /** The concerns about which there is something to say, the most important first. */
+  readonly findings: readonly { readonly concern: Concern; readonly sentences: readonly string[] }[];
+}
+
+export interface ConclusionWording {
+  /** What a column is, as in "case". */
+  readonly noun: string;
+  /** What was measured, as in "over 20 seeds". */
+  readonly scope: string;
+  /** True if a table beside the sentences marks the best values, so that only secondary measures need figures. */
+  readonly isBesideTable?: boolean;
+}
+
+type Cases = readonly ComparedCase[];
+
+interface Context extends ConclusionWording, TradeOffs {
+  readonly cases: Cases;
+  /** True if no difference can be significant. The verdict then says so once for all findings. */
+  readonly lacksSeeds: boolean;
+}
+
+const MAX_NAMED_CASES = 6;
+/** A single search that missed at least this share of the true neighbours is worth a warning. */
+const NOTABLE_MISSED_SHARE = 0.5;
+
+function listNames(some: Cases): string {
+  const names = some.slice(0, MAX_NAMED_CASES).map(({ name }) => name);
+  return formatList(some.length > names.length ? [...names, `${formatCount(some.length - names.length)} more`] : names);
+}
+
+/** Names cases at the start of a sentence whose verb is the same in the singular and the plural. */
+function nameSubject(some: Cases, { cases, noun }: Context): string {
+  return some.length === cases.length ? `Every ${noun}` : listNames(some);
+}
+
+/** For example "61.0 ms to 63.1 ms", or only "63.1 ms" if the values are equal. */
+function formatRange(
+  some: Cases,
+  key: keyof Figures | "mostMissed" | "recovered" | "stalled",
+  format: (value: number) => string,
+): string {
+  const values = some.flatMap((one) => one[key] ?? []);
+  const [low, high] = [format(Math.min(...values)), format(Math.max(...values))];
+  return low === high ? low : `${low} to ${high}`;
+}
+
+function describeLead(
+  { measure: { key, format, superlative, isSecondary }, best, behind, uncertain }: Difference,
+  context: Context,
+): string {
+  const lead = best.every((one) => one[key] === 0) ? superlative.replace("the fewest", "no") : superlative;
+  if (context.isBesideTable && !isSecondary) return lead;
+  const own = lead === superlative ? `${formatRange(best, key, format)}, ` : "";
+  const rival = behind.length === 1 && context.cases.length > 2 ? ` for ${listNames(behind)}` : "";
+  const doubted = uncertain.length === behind.length ? "this" : `the lead over ${listNames(uncertain)}`;
+  const doubt = context.lacksSeeds || uncertain.length === 0 ? "" : `; ${doubted} could be chance`;
+  return `${lead} (${own}against ${formatRange(behind, key, format)}${rival}${doubt})`;
+}
+
+/** One sentence for measures that have the same best cases. */
+function describeBest(differences: Group<Difference>, context: Context): string {
+  const [{ best }] = differences;
+  const leads = differences.map((difference) => describeLead(difference, context));
+  const others = context.cases.filter((one) => !best.includes(one));
+  if (best.length > MAX_NAMED_CASES && others.length <= MAX_NAMED_CASES) {
+    return `Apart from ${listNames(others)}, all have ${formatList(leads)}.`;
+  }
+  return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leads)}.`;
+}
+
+/** Qualifies a lead that was measured only on the requests that a case did not fail. */
+function describeOmittedRequests(differences: readonly Difference[]): readonly string[] {
+  return (["failedWrites", "failedReads"] as const).flatMap((key) => {
+    const flattered = [
+      ...new Set(differences.filter(({ measure }) => measure.omits === key).flatMap((one) => one.flattered)),
+    ];
+    if (flattered.length === 0) return [];
+    const requests = key === "failedWrites" ? "writes" : "reads and searches";
+    return [
+      `However, ${formatRange(flattered, key, formatMetricShare)} of ${requests} failed with ${listNames(flattered)}.`,
+    ];
+  });
+}
+
+/** A secondary measure is mentioned if nothing else in its concern differs, or if it is the reason why a case does not win. */
+function selectMentioned({ cases, differences }: Context): readonly Difference[] {
+  const primary = differences.filter(({ measure }) => !measure.isSecondary);
+  const contenders = listUnbeaten(cases, primary);
+  return differences.filter(
+    ({ measure, behind }) =>
+      !measure.isSecondary ||
+      primary.every((other) => other.measure.concern !== measure.concern) ||
+      behind.some((one) => contenders.includes(one)),
+  );
+}
+
+/** A sentence about the cases that pass `test`, or nothing if there are none. */
+function describeCases(
+  context: Context,
+  test: (one: ComparedCase) => boolean,
+  predicate: (some: Cases) => string,
+): readonly string[] {
+  const some = context.cases.filter(test);
+  return some.length === 0 ? [] : [`${nameSubject(some, context)} ${predicate(some)}.`];
+}
+
+/** A loss must be reported even if it is the same in every case. */
+function describeEqualLosses({ cases, noun }: Context): readonly string[] {
+  return (["lost", "discarded"] as const).flatMap((key) => {
+    const count = cases[0]?.[key] ?? 0;
+    if (count === 0 || cases.some((one) => one[key] !== count)) return [];
+    return [`Every ${noun} ${key} ${formatCount(count)} acknowledged ${count === 1 ? "write" : "writes"}.`];
+  });
+}
+
+function describeLateLosses({ cases }: Context): readonly string[] {
+  const late = cases.filter(({ lostAfterTimeout }) => lostAfterTimeout > 0);
+  if (late.length === 0) return [];
+  const counts = late
+    .slice(0, MAX_NAMED_CASES)
+    .map(
+      ({ name, lost, recovered, lostAfterTimeout }) =>
+        `${formatCount(lostAfterTimeout)} of ${formatCount(lost + recovered)} with ${name}`,
+    );
+  const more = late.length > counts.length ? ["more in other columns"] : [];
+  return [`Some lost writes were acknowledged only after their timeout: ${formatList([...counts, ...more])}.`];
+}
+
+/** What a reader must know about a concern, whether or not the cases differ on it. */
+const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly string[]>>> = {
+  Durability: (context) => [
+    ...describeEqualLosses(context),
+    ...describeCases(
+      context,
+      ({ recovered }) => recovered > 0,
+      (some) =>
+        `also lost writes that a restore brought back (${formatRange(some, "recovered", formatCount)}), which are not counted`,
+    ),
+    ...describeCases(context, acknowledgedNothing, () => "acknowledged no writes at all"),
+    ...describeLateLosses(context),
+    ...["leader", "disk"].flatMap((culprit) =>
+      describeCases(
+        context,
+        ({ lost, recovered, risk }) => lost + recovered === 0 && risk === culprit,
+        () => `lost nothing here, but can lose acknowledged writes if a ${culprit} fails`,
+      ),
+    ),
+  ],
+  Availability: (context) => [
+    ...describeCases(
+      context,
+      ({ stalled }) => stalled > 0,
+      (some) => `left ${formatRange(some, "stalled", formatCount)} requests waiting at the end, which count as failed`,
+    ),
+    ...describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
+  ],
+  "Answer quality": (context) =>
+    describeCases(
+      context,
+      ({ mostMissed }) => (mostMissed ?? 0) >= NOTABLE_MISSED_SHARE,
+      (some) =>
+        `missed ${formatRange(some, "mostMissed", formatMetricShare)} of the true neighbours in the worst search`,
+    ),
+};
+
+/** The verdict is often read alone, so it must not recommend unsafe settings without a warning. */
+function qualifyWin(winners: Cases): string {
+  if (winners.some(({ lost }) => lost > 0)) return "but still lost acknowledged writes";
+  if (winners.some(({ discarded }) => discarded > 0)) return "but still discarded acknowledged writes";
+  if (winners.every(acknowledgedNothing)) return "but acknowledged no writes";
+  const risky = winners.filter(({ risk }) => risk !== undefined);
+  if (risky.length === 0) return "and no worse on any concern";
+  return `but ${risky.length < winners.length ? `${listNames(risky)} ` : ""}can lose acknowledged writes`;
+}
+
+function describeVerdict({ cases, differences, winners, noun, scope, lacksSeeds }: Context): string {
+  if (winners.length > 0) {
+    return `${listNames(winners)} ${winners.length === 1 ? "is" : "are"} best ${scope}, ${qualifyWin(winners)}.`;
+  }
+  if (differences.length === 0) return `No ${noun} is measurably better than another ${scope}.`;
+  if (cases.every((one) => isClearlyBehind(one, differences))) return `No ${noun} is best on every concern ${scope}.`;
+  const advice = ` Any difference could be chance: use at least ${minSeedsForSignificance(cases.length)} seeds.`;
+  return `No ${noun} is clearly best ${scope}.${lacksSeeds ? advice : ""}`;
+}
+
+export function concludeComparison(cases: Cases, wording: ConclusionWording): Conclusion {
+  const seeds = cases[0]?.seeds;
+  const lacksSeeds = seeds !== undefined && seeds.length < minSeedsForSignificance(cases.length);
+  const context = { ...wording, ...findTradeOffs(cases), cases, lacksSeeds };
+  const mentioned = selectMentioned(context);
+  const findings = CONCERNS.map((concern) => {
+    const own = mentioned.filter(({ measure }) => measure.concern === concern);
+    const groups = groupBy(own, ({ best }) => best.map((one) => cases.indexOf(one)).join());
+    const sentences = [
+      ...groups.map((group) => describeBest(group, context)),
+      ...describeOmittedRequests(own),
+      ...(CAVEATS[concern]?.(context) ?? []),
+    ];
+    return { concern, sentences };
+  });
+  return { verdict: describeVerdict(context), findings: findings.filter(({ sentences }) => sentences.length > 0) };
+}
+
+/** One line of plain text for each concern. */
+export function formatFindings({ findings }: Conclusion): readonly string[] {
+  return findings.map(({ concern, sentences }) => `${concern}: ${sentences.join(" ")}`);
+}

@@ -1,0 +1,111 @@
+/**
+ * Finds the best cases of a comparison on each measure, and the winners, which are behind on none. With several seeds,
+ * a lead must pass a sign test to make a winner, but any deficit in the totals rules a case out.
+ */
+import { signTestPValue } from "../../base/signTest.ts";
+import {
+  acknowledgedNothing,
+  answeredNothing,
+  type ComparedCase,
+  type Figures,
+  MEASURES,
+  type Measure,
+} from "./comparisonConcerns.ts";
+
+/** A measure on which the cases differ. A case without a value, or with a harmless deficit, is in none of the lists. */
+export interface Difference {
+  readonly measure: Measure;
+  /** The case with the lowest value, and all that tie with it. */
+  readonly best: readonly ComparedCase[];
+  /** The cases in `best` that failed many of the requests which the measure would have covered. */
+  readonly flattered: readonly ComparedCase[];
+  readonly behind: readonly ComparedCase[];
+  /** The cases in `behind` whose deficit could be chance. */
+  readonly uncertain: readonly ComparedCase[];
+}
+
+export interface TradeOffs {
+  /** In the order of the concerns. */
+  readonly differences: readonly Difference[];
+  /** The cases that are behind on no measure, provided that all others are behind by more than chance explains. */
+  readonly winners: readonly ComparedCase[];
+}
+
+const SIGNIFICANCE_LEVEL = 0.05;
+
+/** Bonferroni correction for comparing every pair of cases. */
+function pairwiseSignificanceLevel(caseCount: number): number {
+  return SIGNIFICANCE_LEVEL / Math.max(1, (caseCount * (caseCount - 1)) / 2);
+}
+
+/** The fewest seeds that can give a significant difference, assuming that all of them agree. */
+export function minSeedsForSignificance(caseCount: number): number {
+  let seeds = 1;
+  while (signTestPValue(seeds, 0) >= pairwiseSignificanceLevel(caseCount)) seeds += 1;
+  return seeds;
+}
+
+function isWorse(one: Figures | undefined, other: Figures | undefined, { key, exceeds }: Measure): boolean {
+  const [value, otherValue] = [one?.[key], other?.[key]];
+  return typeof value === "number" && typeof otherValue === "number" && exceeds(value, otherValue);
+}
+
+function isConsistentlyWorse({ seeds }: ComparedCase, other: ComparedCase, measure: Measure, level: number): boolean {
+  if (seeds === undefined) return true;
+  const worse = seeds.filter((seed, at) => isWorse(seed, other.seeds?.[at], measure)).length;
+  const better = seeds.filter((seed, at) => isWorse(other.seeds?.[at], seed, measure)).length;
+  return worse > better && signTestPValue(better, worse) < level;
+}
+
+/** A case that fails this much more of its requests than another is flattered by figures that leave them out. */
+const FLATTERING_FAILURE_SHARE = 0.1;
+
+function listFlattered(
+  best: readonly ComparedCase[],
+  cases: readonly ComparedCase[],
+  { omits }: Measure,
+): readonly ComparedCase[] {
+  if (omits === undefined) return [];
+  const lowest = Math.min(...cases.flatMap((one) => one[omits] ?? []));
+  return best.filter((one) => (one[omits] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE);
+}
+
+function findDifference(cases: readonly ComparedCase[], measure: Measure): Difference | undefined {
+  const measured = cases.filter((one) => typeof one[measure.key] === "number");
+  const lowestValue = Math.min(...measured.flatMap((one) => one[measure.key] ?? []));
+  const lowest = measured.filter((one) => one[measure.key] === lowestValue);
+  const behind = measured.filter((one) => isWorse(one, lowest[0], measure) && !measure.isHarmless?.(one));
+  if (behind.length === 0) return undefined;
+  const best = measured.filter((one) => !isWorse(one, lowest[0], measure));
+  const level = pairwiseSignificanceLevel(cases.length);
+  return {
+    measure,
+    best,
+    flattered: listFlattered(best, cases, measure),
+    behind,
+    uncertain: behind.filter((one) => !lowest.some((other) => isConsistentlyWorse(one, other, measure, level))),
+  };
+}
+
+/** The cases that are behind in none of these differences. */
+export function listUnbeaten(
+  cases: readonly ComparedCase[],
+  differences: readonly Difference[],
+): readonly ComparedCase[] {
+  return cases.filter((one) => differences.every(({ behind }) => !behind.includes(one)));
+}
+
+export function isClearlyBehind(one: ComparedCase, differences: readonly Difference[]): boolean {
+  return differences.some(({ behind, uncertain }) => behind.includes(one) && !uncertain.includes(one));
+}
+
+export function findTradeOffs(cases: readonly ComparedCase[]): TradeOffs {
+  const differences = MEASURES.flatMap((measure) => findDifference(cases, measure) ?? []);
+  // Requests that are still open have not failed yet, so no measure needs to show that a case served none.
+  const candidates = listUnbeaten(cases, differences).filter((one) =>
+    [acknowledgedNothing, answeredNothing].every((servedNothing) => !servedNothing(one) || cases.every(servedNothing)),
+  );
+  const others = cases.filter((one) => !candidates.includes(one));
+  const isDecided = others.length > 0 && others.every((one) => isClearlyBehind(one, differences));
+  return { differences, winners: isDecided ? candidates : [] };
+}

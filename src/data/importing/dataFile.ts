@@ -1,0 +1,60 @@
+/** Turns a user's vector file into a data set identified by a digest. */
+
+import type { ImportedDataset } from "../../model/protocol/dataset.ts";
+import { digestOfBytes, digestOfTable } from "../datasets/digests.ts";
+import { readVectors } from "../readers/readVectors.ts";
+import { formatReadProblem, type VectorReadOptions } from "../readers/vectorTable.ts";
+import { choicesIn } from "./fileChoices.ts";
+import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
+import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
+
+/**
+ * Reads a vector file. If the result does not match the digest `wanted` by a saved run, retries with the parsing rules
+ * of earlier model versions, newest first.
+ */
+export async function readDataFile(
+  name: string,
+  bytes: Uint8Array,
+  { wanted, ...choices }: VectorReadOptions & DataFileOptions,
+): Promise<DataFileResult> {
+  if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, choices.onProgress);
+  const now = await readTable(name, bytes, choices);
+  if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
+  let found = now;
+  for (const model of [6, 5, 4, 3] as const) {
+    const before = await readTable(name, bytes, { ...choices, model });
+    if (before.ok && before.table.data.digest === wanted) return before;
+    if (before.ok && !found.ok) found = before;
+  }
+  return found;
+}
+
+async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOptions): Promise<DataFileResult> {
+  const read = await readVectors(name, bytes, choices);
+  if (!read.ok) return { ok: false, problem: { ...read.problem, message: formatReadProblem(read.problem) } };
+  const { ids, texts, vectors: found, dimension, norms } = read.table;
+  const vectors =
+    found.buffer instanceof ArrayBuffer
+      ? new Float32Array(found.buffer, found.byteOffset, found.length)
+      : found.slice();
+  const content = { ids, texts, vectors };
+  const data: ImportedDataset = {
+    file: baseName(name),
+    bytes: bytes.length,
+    digest: digestOfTable(content, dimension),
+    fileDigest: digestOfBytes(bytes),
+    rows: ids.length,
+    dimension,
+    ...choicesIn(choices),
+  };
+  const { taken, columns, notes, doubt } = read;
+  return {
+    ok: true,
+    table: { data, ...content },
+    norms,
+    ...(taken === undefined ? {} : { taken }),
+    ...(columns === undefined ? {} : { columns }),
+    ...(notes === undefined ? {} : { notes }),
+    ...(doubt === undefined ? {} : { doubt }),
+  };
+}

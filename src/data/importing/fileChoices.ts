@@ -1,0 +1,18 @@
+import type { FileChoices } from "../../model/protocol/dataset.ts";
+
+/** The import options without undefined fields, so that equal options serialise identically. */
+export function choicesIn(facts: FileChoices): FileChoices {
+  const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = facts;
+  const { textColumn, embedder, queryEmbedder } = facts;
+  return {
+    ...(idColumn === undefined ? {} : { idColumn }),
+    ...(vectorColumns === undefined ? {} : { vectorColumns }),
+    ...(textColumn === undefined ? {} : { textColumn }),
+    ...(embedder === undefined ? {} : { embedder }),
+    ...(queryEmbedder === undefined ? {} : { queryEmbedder }),
+    ...(separator === undefined ? {} : { separator }),
+    ...(encoding === undefined ? {} : { encoding }),
+    ...(sample === undefined ? {} : { sample }),
+    ...(leavesOutNonFinite === undefined ? {} : { leavesOutNonFinite }),
+  };
+}

@@ -1,0 +1,216 @@
+/** The sentences above the drill's table. They are true at every stage of the drill. */
+
+import { capitalize, formatList, plural } from "../base/formatText.ts";
+import { areSearchesWorse, hasLoss } from "./cellResult.ts";
+import { formatOutage } from "./drillText.ts";
+import type { CellResult, DrillColumn, DrillTable } from "./drillTypes.ts";
+import { type KnownResult, listKnownResults, listRealFindings } from "./realFindings.ts";
+import {
+  compareFindings,
+  listFindings,
+  MOST_MISSING_SHARE,
+  type RankedFinding,
+  type SearchFinding,
+} from "./searches/cellSearches.ts";
+import { describeSearches, formatSearchSeconds } from "./searches/searchText.ts";
+
+export interface DrillSummary {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+const BEFORE_RESULTS: DrillSummary = {
+  headline: "What happens when something fails?",
+  detail: "Each cell shows what a failure does to writes and to searches.",
+};
+
+function listResults(column: DrillColumn, isBaseline = false): readonly KnownResult[] {
+  return listKnownResults(column).filter(({ id }) => (id === "none") === isBaseline);
+}
+
+interface Tally {
+  readonly count: number;
+  /** Follows the count, and is empty if the simulation shows all of these failures itself. */
+  readonly source: string;
+}
+
+function tally(results: readonly KnownResult[], matches: (result: CellResult) => boolean): Tally {
+  const same = results.filter(matches);
+  const real = same.filter(({ simulated }) => !matches(simulated)).length;
+  return {
+    count: same.length,
+    source: real === 0 ? "" : ` (${real < same.length ? `${real} ` : ""}seen only on real servers)`,
+  };
+}
+
+function describeMore(what: string, { count, source }: Tally): string {
+  return count === 0 ? "" : `, and ${what} in ${count} more${source}`;
+}
+
+function countFailures(column: DrillColumn, isComplete: boolean): string {
+  return `${plural(listResults(column).length, "failure")}${isComplete ? "" : " so far"}`;
+}
+
+function failsWithoutFault(column: DrillColumn): boolean {
+  return listResults(column, true).some(({ recovery }) => recovery !== "alone");
+}
+
+/** Losing nothing means nothing in a cluster that does not accept writes. */
+function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
+  if (failsWithoutFault(column)) return "writes fail even when nothing is broken.";
+  const results = listResults(column);
+  const failures = countFailures(column, isComplete);
+  const gone = tally(results, ({ lostItems }) => lostItems.max > 0);
+  if (gone.count > 0) {
+    const more = tally(results, (result) => hasLoss(result) && result.lostItems.max === 0);
+    return `stored data is gone in ${gone.count} of ${failures}${describeMore("writes are lost", more)}.`;
+  }
+  const losing = tally(results, ({ lostInTime }) => lostInTime.max > 0);
+  const late = tally(results, ({ lostInTime, lostWrites }) => lostInTime.max === 0 && lostWrites.max > 0);
+  if (losing.count > 0)
+    return `writes lost in ${losing.count} of ${failures}${losing.source}${describeMore("late writes", late)}.`;
+  if (late.count > 0) return `only late writes lost, in ${late.count} of ${failures}.`;
+  const stopped = tally(results, ({ recovery }) => recovery !== "alone");
+  const length = results.some(({ recovery }) => recovery === "never") ? "indefinitely" : "until the fault ends";
+  if (stopped.count > 0)
+    return `no writes lost in ${failures}, but ${plural(stopped.count, "stops", "stop")} writes ${length}${stopped.source}.`;
+  const longest = Math.max(
+    ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
+  );
+  return `no writes lost in ${failures}${longest === 0 ? "" : `, but outages reach ${formatOutage(longest)} s`}.`;
+}
+
+const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> = {
+  staysWrong: () => "searches stay wrong",
+  neverResumes: () => "searches do not resume",
+  neverAgrees: () => "replicas never agree again",
+  wrongUntilRepair: () => "searches are wrong until the fault ends",
+  failsUntilRepair: () => "searches fail until the fault ends",
+  wrong: (time) => `searches are wrong for up to ${time}`,
+  fails: (time) => `searches fail for up to ${time}`,
+  differs: (time) => `replicas differ for up to ${time}`,
+  realDiffer: () => "real replicas may never agree again",
+};
+
+function describeFindings(finding: SearchFinding, all: readonly RankedFinding[]): string {
+  const max = Math.max(...all.map(({ seconds }) => seconds));
+  return SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }));
+}
+
+/** A clause on the worst finding of one cell. */
+export function describeSearchHarm(result: CellResult): string {
+  const [worst] = listFindings(result.searches);
+  if (worst === undefined) return "searches are correct";
+  const { missingShare, onlyIsolated, wrongSeconds } = result.searches;
+  // The share is what makes these answers worse than others that are wrong for longer.
+  if (worst.finding === "wrong" && !onlyIsolated && missingShare > MOST_MISSING_SHARE)
+    return `searches miss up to ${Math.floor(100 * missingShare)}% of the items for ${formatSearchSeconds(wrongSeconds)}`;
+  const { note } = describeSearches(result);
+  return `${describeFindings(worst.finding, [worst])}${note === undefined ? "" : ` (${note})`}`;
+}
+
+/** The worst kind of finding, and the failures that have it. */
+function describeWorstSearches(column: DrillColumn, isComplete: boolean): string {
+  const list = (isBaseline: boolean) =>
+    listResults(column, isBaseline)
+      .flatMap(({ searches }) => listFindings(searches).map((one) => ({ ...one, onlyIsolated: searches.onlyIsolated })))
+      .sort(compareFindings);
+  const [[usual], all] = [list(true), list(false)];
+  if (usual !== undefined && all.every((one) => compareFindings(usual, one) <= 0))
+    return `${describeFindings(usual.finding, [usual])} even when nothing is broken.`;
+  const finding = all[0]?.finding;
+  if (finding === undefined) return `no search failed or was wrong${isComplete ? "" : " so far"}.`;
+  const select = (wanted: SearchFinding): typeof all => all.filter((one) => one.finding === wanted);
+  const countWith = (wanted: SearchFinding): Tally =>
+    tally(listResults(column), ({ searches }) => listFindings(searches).some((one) => one.finding === wanted));
+  const isWrong = finding === "wrong" || finding === "wrongUntilRepair";
+  // Either kind of wrong answers would understate the other: one is longer, and the other may be commoner.
+  const [other, length] =
+    finding === "wrong" ? (["wrongUntilRepair", "until the fault ends"] as const) : (["wrong", "temporarily"] as const);
+  const isIsolated = (wanted: SearchFinding): boolean => select(wanted).every(({ onlyIsolated }) => onlyIsolated);
+  const whose = isWrong && isIsolated(finding) ? "isolated clients’ " : "";
+  const more = isWrong
+    ? describeMore(`${whose && !isIsolated(other) ? "anyone’s " : ""}${length}`, countWith(other))
+    : "";
+  const baseline = usual === undefined ? "" : ", and suffer even when nothing is broken";
+  const { count, source } = countWith(finding);
+  return `${whose}${describeFindings(finding, select(finding))} in ${count} of ${countFailures(column, isComplete)}${source}${more}${baseline}.`;
+}
+
+function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
+  const { length } = column.cells.filter(({ id }) =>
+    listRealFindings(column, id).some(({ kind }) => kind === "unsearchable"),
+  );
+  const rest = length === 0 ? "" : ` Real servers left items unsearchable in ${plural(length, "failure")}.`;
+  return describeWorstSearches(column, isComplete) + rest;
+}
+
+function leadsWithSearches(column: DrillColumn): boolean {
+  return !failsWithoutFault(column) && areSearchesWorse(...listResults(column, true), ...listResults(column));
+}
+
+/** The headline of a complete column, without its name. It always says what happened to the writes. */
+export function listVerdicts(column: DrillColumn): readonly string[] {
+  const sides = leadsWithSearches(column) ? [summarizeSearches, summarizeWrites] : [summarizeWrites];
+  return sides.map((summarize) => capitalize(summarize(column, true)));
+}
+
+function summarizeColumn(column: DrillColumn, isComplete: boolean): string {
+  return `${column.name}: ${(leadsWithSearches(column) ? summarizeSearches : summarizeWrites)(column, isComplete)}`;
+}
+
+function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
+  if (listResults(column, true).some(({ hasOutage }) => hasOutage))
+    return "Its writes stall without any failure, so check the timeouts against the network.";
+  const outages = listResults(column).filter(({ hasOutage }) => hasOutage);
+  if (outages.length === 0) return isComplete ? "Its writes never stopped." : "Its writes have not stopped so far.";
+  const longest = Math.max(
+    0,
+    ...outages.map(({ recovery, writeOutageSeconds }) => (recovery === "alone" ? writeOutageSeconds.max : 0)),
+  );
+  const lengths = [
+    ["alone", `for up to ${formatOutage(longest)} s`],
+    ["afterRepair", "until the repair"],
+    ["never", "without resuming"],
+  ] as const;
+  const parts = lengths.flatMap(([recovery, words]) => {
+    const { count, source } = tally(outages, (result) => result.recovery === recovery);
+    return count === 0 ? [] : [`${words} in ${plural(count, "failure")}${source}`];
+  });
+  return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
+}
+
+/** Empty if the summary of the searches already says this, which it does if they have no worse finding. */
+function summarizeRealDifferences(column: DrillColumn): readonly string[] {
+  const findings = listResults(column)
+    .flatMap(({ searches }) => listFindings(searches))
+    .sort(compareFindings);
+  const same = findings.filter(({ finding }) => finding === "realDiffer");
+  if (same.length === 0 || same[0] === findings[0]) return [];
+  return [`${capitalize(describeFindings("realDiffer", same))} in ${plural(same.length, "failure")}.`];
+}
+
+/** The headline names the worst finding for the first cluster. */
+export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): DrillSummary {
+  const [first, ...others] = columns;
+  if (first === undefined || listResults(first).length === 0) return BEFORE_RESULTS;
+  const isComplete = finishedRuns === totalRuns;
+  const comparisons = others
+    .filter((column) => listResults(column).length > 0)
+    .map((column) => summarizeColumn(column, isComplete));
+  const unfinished = listResults(first).filter(({ isFinished }) => !isFinished).length;
+  const caveat = unfinished === 0 ? [] : [`The drill could not finish ${plural(unfinished, "failure")}.`];
+  const otherSide = leadsWithSearches(first)
+    ? `No write ${isComplete ? "was lost" : "has been lost so far"}.`
+    : capitalize(summarizeSearches(first, isComplete));
+  return {
+    headline: summarizeColumn(first, isComplete),
+    detail: [
+      summarizeOutages(first, isComplete),
+      otherSide,
+      ...summarizeRealDifferences(first),
+      ...caveat,
+      ...comparisons,
+    ].join(" "),
+  };
+}

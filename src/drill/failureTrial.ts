@@ -1,0 +1,175 @@
+/** Runs one standard failure with one seed, and measures what the clients saw. */
+
+import { capitalize } from "../base/formatText.ts";
+import { nameOf } from "../base/ids.ts";
+import { after, later, type Micros, toSeconds, ZERO } from "../base/units.ts";
+import { type Hazard, mayLoseWrites } from "../data/comparison/dataLossRisk.ts";
+import { isStuckWithoutLeader } from "../model/cluster/quorumHealth.ts";
+import type { Run } from "../model/cluster/run.ts";
+import { listWriteStalls } from "../model/observers/writes/writeStalls.ts";
+import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
+import type { RunConfig } from "../model/protocol/config/config.ts";
+import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
+import { groupConfigOf } from "../model/protocol/controller/controllerMembers.ts";
+import type { Report } from "../model/protocol/report.ts";
+import { measureCauses, type Outage } from "../model/report/causeMeter.ts";
+import { type ClientReport, measureClients, readRequests } from "../model/report/clientMeter.ts";
+import { measureInitialItems } from "../model/report/initialItemMeter.ts";
+import { measureRun } from "../model/report/measureRun.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import {
+  chooseExtendedLength,
+  chooseFaultTime,
+  chooseGrace,
+  chooseStalenessLength,
+  chooseView,
+  MAX_AWAITED_RECOVERY,
+} from "./drillTiming.ts";
+import type { ClusterSetup, FailureTask, FailureTrial, TrialSearches } from "./drillTypes.ts";
+import type { PlayedFailure } from "./failureScripts.ts";
+import { FAILURES, nameFailure, restartsOnlyCopy } from "./failureTable.ts";
+import { haveWritesStopped, judgeRequests } from "./judgeRequests.ts";
+import { ScriptedRun } from "./scriptedRun.ts";
+import { chooseRepairDelay } from "./searches/repairPhase.ts";
+import { SearchTrial } from "./searches/searchTrial.ts";
+import { presetOfSetup } from "./setupChanges.ts";
+
+function readBaseline({ latencyMs, reads }: Report): NonNullable<FailureTrial["baseline"]> {
+  return { writeLatencyMs: latencyMs.client.write.p50, staleAnswers: reads.stale, answers: reads.served };
+}
+
+/** Only the run without a failure pays for a full report, which has the latencies and the stale answers. */
+function measure(
+  run: Run,
+  isBaseline: boolean,
+): () => Pick<FailureTrial, "baseline"> & { readonly report: ClientReport } {
+  if (!isBaseline) {
+    const reportNow = measureClients(run);
+    return () => ({ report: reportNow() });
+  }
+  const reportNow = measureRun(run, "");
+  return () => {
+    const { report } = reportNow(0);
+    return { report, baseline: readBaseline(report) };
+  };
+}
+
+function listRisks(setup: ClusterSetup, { cluster }: RunConfig, { hazards }: PlayedFailure): readonly Hazard[] {
+  // Without `dropFollowerAfter`, an isolated leader is fenced, unlike in a database in which any replica takes writes.
+  const isUnfenced =
+    hazards.includes("isolation") &&
+    cluster.controller?.dropFollowerAfter === undefined &&
+    hasLeader(cluster) &&
+    cluster.replicaCount > 1 &&
+    presetOfSetup(setup)?.database.whoWrites === "anybody";
+  return hazards.filter((hazard) => isUnfenced || mayLoseWrites(cluster, hazard));
+}
+
+/** No election can replace an only copy, so the one in which it regains its role is a part of its restart. */
+function blameRestart(outage: Outage): Outage {
+  return {
+    ...outage,
+    phases: outage.phases.map((phase) =>
+      ["noReplica", "election", "controllerElection"].includes(phase.kind)
+        ? { ...phase, kind: "replicaRestart", alongside: [] }
+        : phase,
+    ),
+  };
+}
+
+interface FailureRun {
+  readonly trial: Omit<FailureTrial, "searches">;
+  /** Continues the run for as long as its searches need. */
+  readonly judgeSearches: () => TrialSearches;
+  /** True if some shard could not get a leader before the repair. Even a rebuild needs one, so waiting cannot help. */
+  readonly wasStuck: boolean;
+}
+
+function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
+  const { setup, failure, zone, absence, leadsController, seed } = task;
+  const script = new ScriptedRun(setup, seed);
+  const { run, config } = script;
+  const { play, victim, ending } = FAILURES[failure];
+  const isBaseline = victim === "nothing";
+  const finish = measure(run, isBaseline);
+  const explain = measureCauses(run);
+  const countItems = measureInitialItems(run);
+  const searches = new SearchTrial(script, task.isThorough);
+  script.wait(chooseFaultTime(config));
+  const downtime = ending === "itself" ? restartTimeOf(config.cluster) : faultLength;
+  if (!isBaseline) script.wait(chooseRepairDelay(script, after(script.now, downtime)));
+  const faultAt = script.now;
+  const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
+  searches.startProbing();
+  const played = play(script, { ...task, faultLength });
+  const { about, repair, isolatedClients = [], warning } = played;
+  const fault = { faultLength, isolatedClients };
+  const isStopped = (): boolean => haveWritesStopped(readRequests(run), fault);
+  const repairAt = script.now;
+  const needsRepair = repair.length > 0 && isStopped();
+  const wasStuck = run.clusters.some(({ state }) => isStuckWithoutLeader(state));
+  script.act(...repair);
+  script.settle(faultLength);
+  const view = chooseView(faultAt, isBaseline ? ZERO : downtime);
+  const ledGroup = groupConfigOf(config.cluster)?.runs;
+  const second = hasLeader(config.cluster) ? "leader’s" : "second";
+  const note = leadsController ? ` The ${victim === "both" ? second : "same"} machine also leads the ${ledGroup}.` : "";
+  const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
+  const presentation = { title, about: `${capitalize(about)}${note}`, view };
+  const conclude = (): FailureRun["trial"] => {
+    const { report, baseline } = finish();
+    const verdict = judgeRequests(readRequests(run), report, fault, needsRepair);
+    const { outage, losses, obstacles } = explain((client) => !isolatedClients.includes(nameOf(client)));
+    return {
+      kind: "failure",
+      failure,
+      scenario: script.toScenario(presentation),
+      ...(zone !== undefined && { zone }),
+      ...(absence !== undefined && { absence }),
+      ...(leadsController !== undefined && { leadsController, ledGroup }),
+      faultLength,
+      ...(repair.length > 0 && { repairAt }),
+      isFinished: warning === undefined,
+      ...verdict,
+      initialItems: countItems(),
+      ...(verdict.hasOutage && outage && { outage: restartsOnlyCopy(failure, config) ? blameRestart(outage) : outage }),
+      risks: listRisks(setup, config, played),
+      losses,
+      obstacles,
+      isolatedClients,
+      ...(baseline && { baseline }),
+      ...(warning !== undefined && { warning }),
+    };
+  };
+  const trial = conclude();
+  const judgeSearches = (): TrialSearches => {
+    const verdict = searches.conclude(trial, task.grace ?? chooseGrace(config));
+    return { ...verdict, scenario: script.toScenario(presentation) };
+  };
+  if (trial.recovery !== "never" || isBaseline || !wasHealthy) return { trial, wasStuck, judgeSearches };
+  // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
+  script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
+  return { trial: isStopped() ? trial : conclude(), wasStuck, judgeSearches };
+}
+
+function concludeExtended({ trial, judgeSearches }: FailureRun): FailureTrial {
+  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(trial.faultLength)} s`;
+  return { ...trial, searches: judgeSearches(), warning };
+}
+
+/** If only the repair ends a write outage or wrong answers, a longer run checks whether they would have ended by themselves. */
+export function runFailureTrial(task: FailureTask): FailureTrial {
+  const config = configOfSetup(task.setup);
+  const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
+  const first = runFailure(task, later(task.faultLength, restart));
+  let trial: FailureTrial = { ...first.trial, searches: first.judgeSearches() };
+  const extended = chooseExtendedLength(config, task.faultLength);
+  if (trial.recovery === "afterRepair" && !first.wasStuck && extended > trial.faultLength) {
+    const longer = runFailure(task, extended);
+    if (longer.trial.recovery === "alone") trial = concludeExtended(longer);
+  }
+  const expired = chooseStalenessLength(config, task.faultLength);
+  if (trial.searches.wrongUntilRepair === undefined || expired <= trial.faultLength) return trial;
+  const longest = concludeExtended(runFailure(task, expired));
+  return longest.searches.wrongUntilRepair === undefined ? longest : trial;
+}

@@ -1,0 +1,75 @@
+/**
+ * The state of a search for a lost write in words, for the page, the terminal and Markdown alike. The search skips
+ * many sequences, so the texts count what it tried and never claim that a loss is impossible.
+ */
+import { formatCount, plural } from "../base/formatText.ts";
+import type { LossSearch, SearchLevel } from "./drillTypes.ts";
+import { MAX_LOSS_STEPS } from "./lossSearch.ts";
+
+type UnfinishedSearch = Extract<LossSearch, { readonly level: SearchLevel }>;
+
+function formatMaxSteps(steps: number): string {
+  return steps === 1 ? "1 step" : `up to ${steps} steps`;
+}
+
+function formatTried({ tried, total }: SearchLevel): string {
+  return `${formatCount(tried)} of ${plural(total, "sequence")}`;
+}
+
+/** The sequences of the levels that have ended. Undefined until the first one has. */
+function describeEndedLevels({ sequences, level }: UnfinishedSearch): string | undefined {
+  if (level.steps < 2) return undefined;
+  return `${plural(sequences - level.tried, "sequence")} of ${formatMaxSteps(level.steps - 1)}`;
+}
+
+function afterEndedLevels(search: UnfinishedSearch, text: string): string {
+  const ended = describeEndedLevels(search);
+  return ended === undefined ? text : `No loss in ${ended}. ${text}`;
+}
+
+function describeProgress(search: UnfinishedSearch): string {
+  const { level } = search;
+  if (level.steps === 0) return "Starting with a run without faults…";
+  const limit = level.allowed < level.total ? ` (the search stops at ${formatCount(level.allowed)})` : "";
+  return afterEndedLevels(search, `Trying ${plural(level.steps, "step")}: ${formatTried(level)}${limit}`);
+}
+
+/** Has no final full stop. */
+export function describeLossSearch(search: LossSearch): string {
+  const sequences = plural(search.sequences, "sequence");
+  const scope = search.includesDiskLoss ? "with disk loss" : "without disk loss";
+  switch (search.status) {
+    case "searching":
+      return describeProgress(search);
+    case "exhausted":
+      return `Nothing found in ${sequences} of up to ${MAX_LOSS_STEPS} steps, ${scope}`;
+    case "limited": {
+      const ended = describeEndedLevels(search);
+      const last = `${formatTried(search.level)} of ${plural(search.level.steps, "step")}`;
+      const tried = ended === undefined ? last : `${ended} or in ${last}`;
+      return `Nothing found in ${tried}, ${scope}. The search stopped at its limit of ${sequences}`;
+    }
+    case "found": {
+      const { faults, lostWrites, lostAfterTimeout, lostItems } = search.trial;
+      const late = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
+      const extent = lostItems > 0 ? ` (also loses ${plural(lostItems, "initial item")})` : late;
+      return faults.length === 0
+        ? "Writes are lost without any fault"
+        : `${plural(faults.length, "step")}: ${faults.join(", then ")}${extent}`;
+    }
+  }
+}
+
+export function describeCancelledSearch(search: UnfinishedSearch): string {
+  const { level } = search;
+  if (level.steps === 0) return "Cancelled before the first sequence.";
+  return afterEndedLevels(search, `Cancelled after ${formatTried(level)} of ${plural(level.steps, "step")}.`);
+}
+
+/** Short enough for one line of a terminal. */
+export function formatSearchProgress({ steps, tried, total }: SearchLevel): string {
+  if (steps === 0) return "starting the search for a lost write";
+  const count = `(${formatCount(tried)} of ${formatCount(total)})`;
+  if (steps === 1) return `looking for a loss in 1 step ${count}`;
+  return `no loss found in ${formatMaxSteps(steps - 1)}, trying ${steps} ${count}`;
+}

@@ -1,0 +1,88 @@
+/** Fills in the drill's table. The final table does not depend on the order in which results arrive. */
+import { assert, present } from "../base/assert.ts";
+import { summarizeCell } from "./cellResult.ts";
+import { listCellTasks } from "./drillPlan.ts";
+import type { DrillCell, DrillColumn, DrillTable, FailureTask, FailureTrial, TrialRunner } from "./drillTypes.ts";
+import { runBatch } from "./runBatch.ts";
+import { withdrawAgreement } from "./warnedResults.ts";
+
+interface PlannedRun {
+  readonly task: FailureTask;
+  trial?: FailureTrial;
+}
+
+interface PlannedCell {
+  readonly column: number;
+  readonly row: number;
+  readonly bySeed: readonly (readonly PlannedRun[])[];
+}
+
+function planCells(table: DrillTable): readonly PlannedCell[] {
+  return (table.columns[0]?.cells ?? []).flatMap((_, row) =>
+    table.columns.map((cluster, column) => {
+      const cell = present(cluster.cells[row], "a cell for each failure");
+      const bySeed = Array.from({ length: table.seeds }, (_seed, at) =>
+        listCellTasks(cluster, cell, at + 1).map((task) => ({ task })),
+      );
+      return { column, row, bySeed };
+    }),
+  );
+}
+
+/** A seed counts only once all its runs have finished. */
+function updateCell(cell: DrillCell, { bySeed }: PlannedCell): DrillCell {
+  const finished = bySeed
+    .filter((runs) => runs.every(({ trial }) => trial !== undefined))
+    .map((runs) => runs.flatMap(({ trial }) => trial ?? []));
+  if (finished.length === 0) return cell;
+  return {
+    id: cell.id,
+    status: finished.length === bySeed.length ? "complete" : "partial",
+    result: summarizeCell(finished),
+  };
+}
+
+function recordRun(table: DrillTable, planned: PlannedCell): DrillTable {
+  const column = present(table.columns[planned.column], "the cell's column");
+  const cells = column.cells.map((cell, row) => (row === planned.row ? updateCell(cell, planned) : cell));
+  return {
+    ...table,
+    columns: table.columns.with(planned.column, { ...column, cells }),
+    finishedRuns: table.finishedRuns + 1,
+  };
+}
+
+/**
+ * Runs a table from `planDrill`. Every cell gets its first seed before any cell gets a second one. Rejects as soon as
+ * a trial does, and aborts the other trials.
+ */
+export async function runDrill(
+  plan: DrillTable,
+  runner: TrialRunner,
+  onProgress?: (table: DrillTable) => void,
+): Promise<DrillTable> {
+  const cells = planCells(plan);
+  const queue = Array.from({ length: plan.seeds }).flatMap((_, seed) =>
+    cells.flatMap((cell) => (cell.bySeed[seed] ?? []).map((run) => ({ cell, run }))),
+  );
+  let table = plan;
+  await runBatch(
+    queue.map(({ run }) => run.task),
+    runner,
+    (trial, position) => {
+      assert(trial.kind === "failure", "a failure's task gave another kind of result");
+      const { cell, run } = present(queue[position], "a planned run");
+      run.trial = withdrawAgreement(trial, present(plan.columns[cell.column], "the cell's column"));
+      table = recordRun(table, cell);
+      onProgress?.(table);
+      return "continue";
+    },
+  );
+  return table;
+}
+
+/** Runs the cells of one column from `planColumn`. The column may have been cut down to some of its cells. */
+export async function runColumn(column: DrillColumn, seeds: number, runner: TrialRunner): Promise<DrillColumn> {
+  const plan = { columns: [column], seeds, longestFault: column.faultLength, finishedRuns: 0, totalRuns: 0 };
+  return present((await runDrill(plan, runner)).columns[0], "the column");
+}

@@ -1,0 +1,77 @@
+/** Finds by bisection the shortest stall that costs the leader its office. That is the price of a shorter timeout. */
+import { present } from "../base/assert.ts";
+import { CONTROLLER, type ReplicaId } from "../base/ids.ts";
+import { after, later, type Micros, micros, millis, toSeconds, ZERO } from "../base/units.ts";
+import { serializeDuration } from "../data/formats/duration.ts";
+import { withOption } from "../data/scenarios/config/optionPaths.ts";
+import { expandSettings } from "../data/scenarios/databases/databaseSettings.ts";
+import { liveLeader } from "../model/cluster/world.ts";
+import { addObserver } from "../model/observers/combineObservers.ts";
+import { electionTimeoutOf } from "../model/protocol/config/effectiveConfig.ts";
+import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
+import { chooseFaultTime, chooseSettlingTime, findFailureTimeout } from "./drillTiming.ts";
+import type { ClusterSetup, StallTask, StallTrial } from "./drillTypes.ts";
+import { aimAt, listRoles } from "./faultTargets.ts";
+import { ScriptedRun } from "./scriptedRun.ts";
+
+const SEED = 1;
+/** The stall starts when this share of the time between two pings has passed, just before the leader would be heard. */
+const WORST_PHASE = 0.99;
+/** The longest stall that is tried, as a multiple of the failover timeout. */
+const MAX_STALL_FACTOR = 2;
+
+/** The worst case of a random timeout. */
+function withShortestElectionTimeout(setup: ClusterSetup): ClusterSetup {
+  const { min } = electionTimeoutOf(configOfSetup(setup).cluster) ?? {};
+  if (min === undefined) return setup;
+  const range = [min, after(min, millis(1))].map(serializeDuration);
+  return withOption(setupOfScenario(expandSettings(scenarioOfSetup(setup)).file), "cluster.electionTimeout", range);
+}
+
+function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
+  const script = new ScriptedRun(withShortestElectionTimeout(setup), SEED);
+  const { run, config } = script;
+  const { state } = present(run.clusters[0], "the first shard");
+  let [pingedAt, isDeposed] = [ZERO, false];
+  let first: ReplicaId | undefined;
+  addObserver(state, {
+    sent: ({ from, to, sentAt }) => {
+      if (to === CONTROLLER && from === liveLeader(state)?.id) pingedAt = sentAt;
+    },
+    // A leader that loses its lease and is appointed again has stopped writes, but has not been replaced.
+    fact: (event) => {
+      if (event.source !== "replica") return;
+      const { kind } = event.fact;
+      if (target === "controller") isDeposed ||= kind === "steppedDown";
+      else isDeposed ||= event.replicaId !== first && (kind === "becameLeader" || kind === "electionStarted");
+    },
+  });
+  script.wait(chooseFaultTime(config));
+  const pingInterval = config.cluster.controller?.pingInterval ?? 0;
+  script.wait(later(ZERO, micros(Math.round(pingedAt + WORST_PHASE * pingInterval - script.now))));
+  const leader = listRoles(run)[0]?.find(({ role }) => role === "leader");
+  if (leader === undefined) return true;
+  [first, isDeposed] = [liveLeader(state)?.id, false];
+  const aim = aimAt(config, leader.member);
+  script.act(target === "leader" ? { do: "pause", ...aim } : { do: "pauseController" });
+  script.wait(length);
+  script.act(target === "leader" ? { do: "resume", ...aim } : { do: "resumeController" });
+  script.wait(chooseSettlingTime(config));
+  return isDeposed;
+}
+
+/** Stalls are measured in tenths of the power of ten below the timeout, such as whole seconds for a timeout of 30 s. */
+export function runStallTrial(task: StallTask): StallTrial {
+  const timeout = findFailureTimeout(configOfSetup(task.setup));
+  const step = Number(`1${"0".repeat(Math.max(0, `${timeout}`.length - 2))}`);
+  // The stall outlasts the step, so that the result is rounded to the nearest step.
+  const isHarmful = (steps: number): boolean => deposesLeader(task, micros(Math.round((steps + 0.5) * step)));
+  const limit = Math.ceil((MAX_STALL_FACTOR * timeout) / step);
+  let [harmless, harmful] = [-1, limit + 1];
+  while (harmful - harmless > 1) {
+    const middle = Math.floor((harmless + harmful) / 2);
+    if (isHarmful(middle)) harmful = middle;
+    else harmless = middle;
+  }
+  return { kind: "stall", seconds: harmful > limit ? null : toSeconds(micros(harmful * step)) };
+}

@@ -1,0 +1,42 @@
+/** Finds the caveats of the database's settings that a change touches, whether by their names or by their options. */
+import {
+  type Caveat,
+  findRow,
+  listRows,
+  readGroup,
+  type SettingTable,
+  type SettingValues,
+} from "../../data/databases/settings/settingTable.ts";
+import type { ClusterSetup } from "../drillTypes.ts";
+import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../setupChanges.ts";
+import type { ProposedChange } from "./suggestionTypes.ts";
+
+function readValues({ groups }: SettingTable, setup: ClusterSetup): SettingValues {
+  const [config, entered] = [configWithoutVectors(setup), readEnteredSettings(setup)];
+  return Object.fromEntries(
+    groups.flatMap((group) => {
+      const reading = readGroup(group, config, entered);
+      return reading && "values" in reading ? Object.entries(reading.values) : [];
+    }),
+  );
+}
+
+export function listCaveats(
+  setup: ClusterSetup,
+  changed: ClusterSetup,
+  { settings }: ProposedChange,
+): readonly Caveat[] {
+  const table = presetOfSetup(setup)?.database.settings;
+  if (table === undefined) return [];
+  const [before, after] = [readValues(table, setup), readValues(table, changed)];
+  const assigned = listRows(...table.groups).filter(({ name, options }) =>
+    settings.some(({ key }) => findRow(table, key)?.name === name || options.some((path) => path === key)),
+  );
+  const found = assigned.flatMap(({ name, caveats = [] }) => {
+    const value = after[name];
+    // No value of the setting describes this cluster, so only the caveats for every value are certain.
+    if (value === undefined) return caveats.filter(({ appliesTo }) => appliesTo === undefined);
+    return value === before[name] ? [] : caveats.filter(({ appliesTo }) => appliesTo?.(value) ?? true);
+  });
+  return [...new Set(found)].map(({ text, source }) => ({ text, source }));
+}

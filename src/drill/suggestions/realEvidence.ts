@@ -1,0 +1,18 @@
+/** What recordings say about a suggestion. Its gains compare simulated runs only, so a missing recording earns nothing. */
+import { formatList } from "../../base/formatText.ts";
+import type { FailureId } from "../../data/databases/failures.ts";
+import { listRealFindings } from "../realFindings.ts";
+import { listRecordedRuns } from "../recordedRuns.ts";
+import type { Suggestion } from "./suggestionTypes.ts";
+
+export function describeRealEvidence(
+  { original, own }: Pick<Suggestion, "original" | "own">,
+  failure: FailureId,
+): readonly string[] {
+  const [before, after] = [original, own].map((column) =>
+    formatList(listRealFindings(column, failure).map(({ text }) => text)),
+  );
+  if (after) return [`Even with this change, ${after}.`];
+  if (!before || listRecordedRuns(own.setup, failure).length > 0) return [];
+  return [`No recording shows whether this helps where ${before}.`];
+}

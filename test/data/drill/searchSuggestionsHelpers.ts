@@ -1,3 +1,0 @@
-import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
-
-export const NO_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", settings: { asyncEnabled: false } } };

@@ -1,0 +1,72 @@
+import { expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
+import { PRESETS } from "../../src/data/databases/presets.ts";
+import { countNodes } from "../../src/data/scenarios/databases/nodeCount.ts";
+import { configOfSetup } from "../../src/drill/clusterSetup.ts";
+import { planColumn } from "../../src/drill/drillPlan.ts";
+import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
+import { setupOfConfig } from "../../src/drill/setupOfConfig.ts";
+import { applyChange } from "../../src/drill/suggestions/applyChange.ts";
+import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
+import { compareWithDefaults } from "../../src/drill/vendorDefaults.ts";
+import { drillSetup, resultOf } from "../support/drills.ts";
+
+it("names the settings of each default installation", () => {
+  const spell = (setup: ClusterSetup) =>
+    compareWithDefaults(setup)
+      .settings.map(({ key, value }) => `${key}=${value}`)
+      .join(" ");
+  expect(Object.fromEntries(PRESETS.map(({ name }) => [name, spell({ cluster: { preset: name } })]))).toEqual({
+    opensearch: "nodes=3 cluster.controller.members=shared",
+    patroni: "",
+    "patroni-sync": "synchronous_mode=false",
+    "redis-sentinel": "appendonly=no",
+    qdrant: "nodes=3 replication_factor=1",
+    weaviate: "nodes=3 factor=1 RAFT_BOOTSTRAP_EXPECT=1",
+    cassandra: "consistency=ONE",
+    mongodb: "",
+    etcd: "",
+  });
+  expect(compareWithDefaults({})).toEqual({ sentences: [], settings: [] });
+});
+
+const UNSAFE_BY_DEFAULT = ["opensearch", "patroni-sync", "redis-sentinel", "qdrant", "weaviate", "cassandra"] as const;
+
+it.each(UNSAFE_BY_DEFAULT)("leads from any %s cluster to its default in one step", (preset) => {
+  const usual = { cluster: { preset } };
+  const regions = [1, 2, 3].map((id) => ({ name: `zone ${id}`, replicas: [`r${id}`] }));
+  const setups: readonly ClusterSetup[] = [
+    usual,
+    { cluster: { preset, settings: { nodes: 5 } } },
+    { cluster: { preset, replicas: 3, regions } },
+    { cluster: { preset, replicas: 3, writeQuorum: 3 } },
+    { cluster: { preset }, shards: { count: 4, machines: 4, zones: 2 } },
+    setupOfConfig(configOfSetup(usual), undefined),
+  ];
+  const changed = listChanges(planColumn({ name: preset, setup: usual })).map(({ plan }) => plan.setup);
+  for (const setup of [...setups, ...changed]) {
+    const [comparison, label] = [compareWithDefaults(setup), JSON.stringify(setup)];
+    const text = comparison.sentences.join(" ");
+    expect(text.length, text).toBeLessThanOrEqual(190);
+    if (setups.includes(setup)) {
+      expect(text, label).toMatch(/^This cluster is safer than a default installation/);
+      expect(comparison.settings, label).not.toEqual([]);
+    }
+    const result = present(applyChange(setup, comparison), label);
+    expect(compareWithDefaults(result).settings, label).toEqual([]);
+    expect(countNodes(configOfSetup(result)), label).toBeGreaterThanOrEqual(countNodes(configOfSetup(setup)));
+  }
+});
+
+it("stops Weaviate's writes until its only voter returns, and proposes three voters", async () => {
+  const setup: ClusterSetup = { cluster: { preset: "weaviate", settings: { RAFT_BOOTSTRAP_EXPECT: 1 } } };
+  const table = await drillSetup(setup, 1);
+  for (const id of ["leader-crash", "leader-pause", "leader-isolated"] as const) {
+    const { leading, other } = present(resultOf(table, id).byController, "both cases");
+    expect([leading.recovery, other.recovery], id).toEqual(["afterRepair", "alone"]);
+  }
+  const changes = listChanges(planColumn({ name: "Weaviate", setup }));
+  expect(changes.find(({ title }) => title === "Raise RAFT_BOOTSTRAP_EXPECT to 3")?.caveats[0]?.text).toContain(
+    "RAFT_JOIN",
+  );
+});
