@@ -24,6 +24,9 @@ const OWN_REGION: Partial<ClusterConfig> = {
   leaderless: { ...DEFAULT_LEADERLESS, quorumOf: "region" },
 };
 
+/** The index page gives this advice once for all databases that have no setting for regions. */
+const MANUAL_PLACEMENT = "Place the replicas";
+
 const policies: readonly ReadPolicy[] = ["any", "session", "monotonic", "bounded", "leader", "linearizable"];
 
 function formatSetting({ kind, text, note }: EquivalentSetting): string {
@@ -50,7 +53,9 @@ function buildRows(database: Database): readonly (readonly string[])[] {
     ["reads: quorum, R = 3", reads({ readPolicy: "quorum", readQuorum: 3 })],
     ["local region, W = 2", writes({ ...OWN_REGION, writeQuorum: 2 })],
     ["local region, R = 2", reads({ ...OWN_REGION, readQuorum: 2 })],
-    ...(regions === undefined ? [] : [["regions of 3 and 2", formatSetting(regions)] as const]),
+    ...(regions === undefined || regions.text.startsWith(MANUAL_PLACEMENT)
+      ? []
+      : [["regions of 3 and 2", formatSetting(regions)] as const]),
   ];
   const answers = [...new Set(all.map(([, words]) => words))];
   return answers.map((answer) => {
@@ -59,14 +64,25 @@ function buildRows(database: Database): readonly (readonly string[])[] {
   });
 }
 
+/** Keeps a setting's note only in the first row that has it. */
+function removeRepeatedNotes(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const notes = rows.map(([, answer = ""]) => /^`[^`]*`(\. .*)$/.exec(answer)?.[1]);
+  return rows.map(([names = "", answer = ""], at) => {
+    const note = notes[at];
+    return [names, note === undefined || notes.indexOf(note) === at ? answer : answer.slice(0, -note.length)];
+  });
+}
+
+export function renderPitfalls({ traps }: Database): string {
+  return ["## Pitfalls", traps.map((trap) => `- ${trap}`).join("\n")].join("\n\n");
+}
+
 export function renderEquivalents(database: Database): string {
-  const { name, version, traps, sources } = database;
+  const { name, version, sources } = database;
   return [
     "## Equivalent settings",
-    `The table makes [these assumptions](README.md#equivalent-settings), and applies to these versions of the database: ${version}.`,
-    formatTable(["In Replicascope", `In ${name}`], buildRows(database)),
-    "### Pitfalls",
-    traps.map((trap) => `- ${trap}`).join("\n"),
+    `The table makes [these assumptions](README.md#equivalent-settings), and applies to version ${version}.`,
+    formatTable(["In Replicascope", `In ${name}`], removeRepeatedNotes(buildRows(database))),
     "## Sources",
     `${sources.map(({ title, url }) => `[${title}](${url})`).join(", ")}.`,
   ].join("\n\n");

@@ -1,5 +1,6 @@
 // Renders the part of a database's page that describes its presets.
 
+import { groupBy } from "../../src/base/groupBy.ts";
 import { toSeconds } from "../../src/base/units.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
@@ -72,13 +73,13 @@ function renderSettings(database: Database): readonly string[] {
           "nothing",
       ]),
     ),
-    database.settings.countShards
-      ? "`nodes` sets the number of servers or pods, separately from the copies, with the database’s default number of shards."
-      : "`nodes` sets the number of servers or pods, each of which holds a copy.",
     ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     ...renderCaveats(database),
-    formatTable(["Not simulated", "What it would change"], refused),
+    formatTable(
+      ["Not simulated", "What it would change"],
+      groupBy(refused, ([, why = ""]) => why).map((same) => [same.map(([name]) => name).join(", "), same[0][1] ?? ""]),
+    ),
   ];
 }
 
@@ -136,13 +137,23 @@ function renderWarnings({ cellWarnings = [] }: Database): readonly string[] {
   );
   return lines.length === 0
     ? []
-    : ["The drill shows these warnings in the cells that they concern:", [...new Set(lines)].join("\n")];
+    : ["## Warnings", "The drill shows these warnings in the cells that they concern:", [...new Set(lines)].join("\n")];
+}
+
+/** The documentation, source code or runs from which a database's presets and warnings were taken. */
+export function renderOrigins(database: Database, presets: readonly Preset[]): string {
+  return [
+    "## Where the preset's values come from",
+    mergeSentences(presets, ({ derivation }) => derivation),
+    ...renderWarnings(database),
+  ].join("\n\n");
 }
 
 /** Describes the presets of one database. */
-export function renderPresets(first: Preset, others: readonly Preset[]): string {
+export function renderPresets(first: Preset, others: readonly Preset[], resultsPage: string): string {
   const presets = [first, ...others];
   return [
+    "## The preset",
     ...presets.map((preset) => {
       const warning = preset.realScore === undefined ? ` **${presetLabel(preset)}.**` : "";
       return `Preset ${formatPresetName(preset)}: ${preset.summary}${warning}`;
@@ -153,12 +164,11 @@ export function renderPresets(first: Preset, others: readonly Preset[]): string 
     ...renderOptions(first, others),
     mergeSentences(presets, (preset) => [
       ...describeDefaults(preset),
-      ...preset.derivation,
       ...describeRestart(preset),
       preset.clients.sticky ?? preset.clients.following,
     ]),
+    `\`${resultsPage}\` says which values are defaults, and which were fitted to measurements.`,
     "## Differences from the real database",
     mergeSentences(presets, ({ differences }) => differences),
-    ...renderWarnings(first.database),
   ].join("\n\n");
 }

@@ -1,5 +1,6 @@
 /** The parts of the reference pages that are generated from the code. The prose around them is edited by hand. */
 
+import { groupBy } from "../../src/base/groupBy.ts";
 import { CHECK_OPTIONS } from "../../src/cli/checkOptions.ts";
 import { DRILL_OPTIONS } from "../../src/cli/drill/drillOptions.ts";
 import { EXPERIMENT_OPTIONS, MERGE_OPTION } from "../../src/cli/experimentOptions.ts";
@@ -61,10 +62,26 @@ function renderExperiment({ name, about, flags, trials, example }: Experiment): 
   ].join("\n\n");
 }
 
+/** Defines each property once, however many tables have it. */
+function renderProperties(grids: readonly GuaranteeGrid[]): string {
+  const properties = groupBy(
+    grids.flatMap(({ rows }) => rows),
+    ({ name }) => name,
+  );
+  return formatTable(
+    ["Property", "Meaning"],
+    properties.map(([{ name, promise }]) => [`\`${name}\``, promise]),
+  );
+}
+
+/** Properties that are guaranteed under the same settings share a row. */
 function renderGuarantees({ columns, rows, note }: GuaranteeGrid): string {
   const table = formatTable(
-    ["Property", "Meaning", ...columns],
-    rows.map(({ name, promise, promised }) => [`\`${name}\``, promise, ...promised.map((is) => (is ? "yes" : "no"))]),
+    ["Properties", ...columns],
+    groupBy(rows, ({ promised }) => promised.join()).map((same) => [
+      same.map(({ name }) => `\`${name}\``).join(", "),
+      ...same[0].promised.map((is) => (is ? "yes" : "no")),
+    ]),
   );
   return note === "" ? table : `${table}\n\n${note}`;
 }
@@ -118,6 +135,13 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     Object.entries(OPTION_SECTIONS).map(([path, shape]) => [path, renderOptionTable(shape)]),
   ),
   "docs/reference/guarantees.md": {
+    properties: renderProperties([
+      guarantees.modes,
+      guarantees.reads,
+      guarantees.controller,
+      guarantees.leaderless,
+      guarantees.regional,
+    ]),
     modeGuarantees: renderGuarantees(guarantees.modes),
     readGuarantees: renderGuarantees(guarantees.reads),
     controllerGuarantees: renderGuarantees(guarantees.controller),
@@ -153,11 +177,10 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
   "docs/reference/shortcuts.md": { shortcuts: renderShortcuts() },
   "docs/reference/glossary.md": {
     glossary: formatTable(
-      ["Term", "Meaning", "Related words"],
-      GLOSSARY_ROWS.map(({ term, description, synonyms, lesson }) => [
+      ["Term", "Meaning"],
+      GLOSSARY_ROWS.map(({ term, description, lesson }) => [
         term,
         lesson === undefined ? description : `${description} Nearest lesson: “${lesson.title}”.`,
-        synonyms.join(", "),
       ]),
     ),
   },

@@ -1,4 +1,4 @@
-// Renders the drill's scores against real clusters, for each database's page, the validation page and the README.
+// Renders the drill's scores against real clusters, for the manual, the README and the pages in test/real/results.
 
 import { max, median } from "d3";
 import { present } from "../../src/base/assert.ts";
@@ -23,7 +23,7 @@ import { nameCell } from "../real/scoring/recording.ts";
 import { type CellScore, countAgreements, countOptimistic, type WriteScore } from "../real/scoring/scoreRecording.ts";
 import { formatScore } from "../real/scoring/scoreText.ts";
 import { findTolerance, SIDES, type Side } from "../real/scoring/scoringRule.ts";
-import { nameDatabasePage } from "./databasePages.ts";
+import { nameDatabasePage, nameResultsPage } from "./databasePages.ts";
 import { listOptions } from "./presetSections.ts";
 
 function formatCount(scores: readonly CellScore[]): string {
@@ -73,6 +73,7 @@ function listTotalRows(evidence: readonly Evidence[]): readonly (readonly string
 
 function renderTotals(evidence: readonly Evidence[]): string {
   const warned = listScored(evidence).filter((score) => score.misses.length === 0 && score.falsePromises.length > 0);
+  const predicted = groupByModel(evidence).flatMap(({ cells }) => cells);
   const misses = groupBySide(evidence).map(([side, cells]) => `${describeMisses(listScored(cells))} for ${side}`);
   return [
     formatTable(
@@ -80,6 +81,7 @@ function renderTotals(evidence: readonly Evidence[]): string {
       listTotalRows(evidence),
     ),
     `Today, ${formatList(misses)} are optimistic: the real cluster did worse than the drill says. Of the results that agree, ${warned.length} would make a false promise without the warning in their cell.`,
+    `The model has since been fitted to ${predicted.filter(({ isFitted }) => isFitted).length || "none"} of the ${predicted.length} predicted results.`,
     `Another ${listToday(evidence, "unscored").length} cells from the busy machine repeat a failure or vary a setting. They are not part of the score, and ${formatCount(listToday(evidence, "unscored"))} agree.`,
   ].join("\n\n");
 }
@@ -128,7 +130,7 @@ function renderPredictionSummary(evidence: readonly Evidence[]): string {
     `The model has since been fitted to ${cells.filter(({ isFitted }) => isFitted).length || "none"} of these cells.`;
   return groupByModel(evidence)
     .flatMap((model) => [
-      `#### ${capitalize(model.name)}`,
+      `### ${capitalize(model.name)}`,
       ...groupBySide(model.cells).map(([side, cells]) => `${summarize[side](cells)} ${describeFit(cells)}`),
     ])
     .join("\n\n");
@@ -162,9 +164,41 @@ function renderExplained(groups: readonly ExplainedCells[], evidence: readonly E
   });
 }
 
-/** The score, the predictions and the misses of the database to which all `cells` belong. */
+/** Every prediction, fitted cell and miss of the database to which all `cells` belong. */
+function renderCells(cells: readonly Evidence[]): string {
+  return [
+    ...groupByModel(cells).flatMap((model) => [
+      `## Predictions of ${model.name}`,
+      ...groupBy(model.cells, (cell) => cell.recording.name).map(renderPredictions),
+    ]),
+    ...(cells.some(({ isFitted }) => isFitted) ? ["## Predicted cells that were fitted afterwards"] : []),
+    ...renderExplained(FITTED_CELLS, cells),
+    "## Where the drill is wrong",
+    ...(hasMisses(cells) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
+  ].join("\n\n");
+}
+
+function renderMissCauses(evidence: readonly Evidence[]): string {
+  const rows = KNOWN_MISSES.flatMap((group) => {
+    const scores = selectCells(group, evidence).map(({ today }) => today);
+    return scores.length === 0 ? [] : [[`${group.title}.`, `${scores.length}`, `${countOptimistic(scores)}`]];
+  });
+  return formatTable(["Why the drill misses", "Misses", "Optimistic"], rows);
+}
+
+function describePredictedSetups(models: readonly ModelPredictions[]): string {
+  const cells = models.flatMap((model) => model.cells);
+  const fitted = cells.filter(({ isFitted }) => isFitted).length;
+  const setups = `The predictions were for ${[...new Set(cells.map(describeSetup))].join("; ")}.`;
+  return fitted === 0 ? setups : `${setups} The model has since been fitted to ${fitted} of their results.`;
+}
+
+/** The score and the causes of the misses of the database to which all `cells` belong. */
 function renderDatabaseScore(cells: readonly Evidence[]): string {
-  const { recording } = present(
+  const {
+    recording,
+    preset: { database },
+  } = present(
     cells.find((cell) => cell.recording.name.endsWith("-defaults")),
     "a recording with the default settings",
   );
@@ -181,33 +215,15 @@ function renderDatabaseScore(cells: readonly Evidence[]): string {
   });
   return [
     "## Score against real servers",
-    `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the cells, each one failure in one configuration, in which the drill agrees, and [Validation](../concepts/validation.md#the-failover-drill-against-real-clusters) gives the method and the origin of the recordings.`,
+    `The rig ran ${servers.join(", ")}, with the client \`${recording.client}\`. The table counts the [cells in which the drill agrees](../concepts/validation.md#the-failover-drill-against-real-clusters), and \`${nameResultsPage(database)}\` has the details.`,
     formatTable(["Preset", ...listScoreColumns(models)], rows),
-    ...models.flatMap((model) => [
-      `### Predictions of ${model.name}`,
-      ...groupBy(model.cells, (cell) => cell.recording.name).map(renderPredictions),
-    ]),
-    ...(cells.some(({ isFitted }) => isFitted) ? ["### Predicted cells that were fitted afterwards"] : []),
-    ...renderExplained(FITTED_CELLS, cells),
-    "### Where the drill is wrong",
-    ...(hasMisses(cells) ? renderExplained(KNOWN_MISSES, cells) : [NO_MISSES]),
+    ...(models.length === 0 ? [] : [describePredictedSetups(models)]),
+    hasMisses(cells) ? renderMissCauses(cells) : NO_MISSES,
   ].join("\n\n");
 }
 
 function groupByDatabase(evidence: readonly Evidence[]) {
   return groupBy(evidence, ({ preset }) => preset.database.name);
-}
-
-function renderMissIndex(evidence: readonly Evidence[]): string {
-  const rows = groupByDatabase(evidence).map((cells) => {
-    const { database } = cells[0].preset;
-    const causes = KNOWN_MISSES.filter((group) => selectCells(group, cells).length > 0);
-    return [
-      `[${database.name}](../databases/${nameDatabasePage(database)}#where-the-drill-is-wrong)`,
-      hasMisses(cells) ? causes.map(({ title }) => `${title}.`).join(" ") : NO_MISSES,
-    ];
-  });
-  return formatTable(["Database", "Why the drill misses"], rows);
 }
 
 function renderHeadline(evidence: readonly Evidence[]): string {
@@ -230,14 +246,16 @@ export function renderScorePages(
     "README.md": { score: renderHeadline(evidence) },
     "docs/concepts/validation.md": {
       scores: renderTotals(evidence),
-      predictions: renderPredictionSummary(evidence),
-      misses: renderMissIndex(evidence),
     },
+    "test/real/results/README.md": { predictions: renderPredictionSummary(evidence) },
     ...Object.fromEntries(
-      groupByDatabase(evidence).map((cells) => [
-        `docs/databases/${nameDatabasePage(cells[0].preset.database)}`,
-        { score: renderDatabaseScore(cells) },
-      ]),
+      groupByDatabase(evidence).flatMap((cells) => {
+        const { database } = cells[0].preset;
+        return [
+          [`docs/databases/${nameDatabasePage(database)}`, { score: renderDatabaseScore(cells) }],
+          [nameResultsPage(database), { cells: renderCells(cells) }],
+        ];
+      }),
     ),
   };
 }

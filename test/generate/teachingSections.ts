@@ -23,22 +23,20 @@ export function renderLectures(): string {
   );
 }
 
+/** Lessons are numbered as in the course, and the puzzles and corner cases of each part follow them. */
 export function renderCatalog(): string {
   const rows = loadCatalogRows();
   return catalogParts
-    .map((part) => {
-      const table = formatTable(
-        ["Entry", "Topic", "Length", "Name"],
-        rows
-          .filter((row) => row.part === part)
-          .map(({ kind, number, title, length = "", name }) => [
-            kind === "cornerCase" ? "Corner case" : `${capitalize(kind)} ${number}`,
-            title,
-            length,
-            `\`${name}\``,
-          ]),
+    .flatMap((part) => {
+      const select = (kind: string) => rows.filter((row) => row.part === part && row.kind === kind);
+      const lessons = select("lesson").map(
+        ({ number, title, length, name }) => `${number}. ${title} (\`${name}\`, ${length})`,
       );
-      return `### Part ${part.number}: ${part.title}\n\n${table}`;
+      const others = Object.entries({ puzzle: "Puzzle", cornerCase: "Corner case" }).flatMap(([kind, label]) => {
+        const entries = select(kind).map(({ title, name }) => `${title} (\`${name}\`)`);
+        return entries.length === 0 ? [] : [`${label}${entries.length > 1 ? "s" : ""}: ${entries.join(", ")}.`];
+      });
+      return [`### Part ${part.number}: ${part.title}`, lessons.join("\n"), ...others];
     })
     .join("\n\n");
 }
