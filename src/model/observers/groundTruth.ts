@@ -11,7 +11,7 @@ import type { ScoredItem } from "../vector/topK.ts";
 import { endOfWrite, type LeaderlessTruth, recordWriteEnd, writtenItem } from "./leaderless/leaderlessTruth.ts";
 import { recordItemChange } from "./replication/itemChangeLog.ts";
 import type { AcknowledgedWrite } from "./writes/acknowledgedWrite.ts";
-import type { OrphanedEntry } from "./writes/orphanedEntries.ts";
+import type { OrphanTracking } from "./writes/orphanedEntries.ts";
 import type { SettledWrites } from "./writes/settledWrites.ts";
 import type { ByWriteGroup } from "./writes/writeTally.ts";
 
@@ -28,7 +28,7 @@ export interface ItemTruth {
   readonly outdatedAt?: Micros | undefined;
 }
 
-export interface GroundTruth {
+export interface GroundTruth extends OrphanTracking {
   /** The last committed membership and its members' slots. Only these replicas' disks count. */
   members: Members;
   slots: readonly number[];
@@ -40,7 +40,6 @@ export interface GroundTruth {
   isMixed: boolean;
   /** Writes that only some disks hold, by log index. After a rollback, several writes can have the same index. */
   readonly unsettled: Map<LogIndex, AcknowledgedWrite[]>;
-  orphaned: readonly OrphanedEntry[];
   readonly settled: ByWriteGroup<SettledWrites>;
   /** False until a disk loses data or the members change. Until then, no settled write can be lost. */
   areSettledAtRisk: boolean;

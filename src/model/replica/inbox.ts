@@ -5,7 +5,7 @@ import type { Effect, ReplicaInput } from "../protocol/replication/step.ts";
 import type { MachineState } from "./machineState.ts";
 
 /** Maximum number of inputs that wait at a replica. Beyond it the oldest is dropped, as by a full socket. */
-const INBOX_LIMIT = 10_000;
+export const INBOX_LIMIT = 10_000;
 
 function isClientRead({ input }: { readonly input: ReplicaInput }): boolean {
   return input.kind === "message" && input.message.kind === "readRequest";

@@ -1,9 +1,14 @@
-/** Log entries that are still in flight although their sender has lost data. They may be a write's last copy. */
+/**
+ * Log entries that are still in flight, or wait in the inbox of a paused follower, although their sender has lost data.
+ * They may be a write's last copy.
+ */
 
 import { isReplica, type ReplicaId, slotOf } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
-import type { Version } from "../../protocol/item.ts";
+import type { InFlightMessage, Member } from "../../cluster/world.ts";
+import { compareVersions, type Version } from "../../protocol/item.ts";
+import { INBOX_LIMIT } from "../../replica/inbox.ts";
 import { versionOf } from "../../replica/log.ts";
 
 export interface OrphanedEntry extends Version {
@@ -11,21 +16,66 @@ export interface OrphanedEntry extends Version {
   readonly appendedAt: Micros;
 }
 
+/** The entries that have reached a replica during a pause, each once and oldest first. */
+interface Inbox {
+  /** A restart empties the inbox. */
+  readonly incarnation: number;
+  readonly entries: OrphanedEntry[];
+}
+
+export interface OrphanTracking {
+  orphaned: readonly OrphanedEntry[];
+  readonly inboxes: Map<ReplicaId, Inbox>;
+}
+
+function listEntries({ id, message }: InFlightMessage): readonly OrphanedEntry[] {
+  if (message.kind !== "appendEntries") return [];
+  return message.entries.map((entry) => ({ flightId: id, appendedAt: entry.appendedAt, ...versionOf(entry) }));
+}
+
+/** Notes the entries of a message that has reached a paused replica. */
+export function recordBufferedEntries({ inboxes }: OrphanTracking, member: Member, flight: InFlightMessage): void {
+  const known = inboxes.get(member.id);
+  const { incarnation } = member;
+  const inbox = known?.incarnation === incarnation ? known : { incarnation, entries: [] };
+  const newest = inbox.entries.at(-1);
+  const added = listEntries(flight).filter((entry) => newest === undefined || compareVersions(entry, newest) > 0);
+  if (added.length === 0 || inbox.entries.length >= INBOX_LIMIT) return;
+  inbox.entries.push(...added);
+  inboxes.set(member.id, inbox);
+}
+
+/** The entries that `member` has received, but may not have processed yet. */
+export function listBufferedEntries({ inboxes }: OrphanTracking, member: Member): readonly OrphanedEntry[] {
+  const inbox = inboxes.get(member.id);
+  const isWaiting = member.alive && (member.conditions.paused || member.status.inboxDepth > 0);
+  return isWaiting && inbox?.incarnation === member.incarnation ? inbox.entries : [];
+}
+
+/** Call it only at a full second, when every replica's status is current. */
+export function forgetProcessedInboxes({ members }: ClusterView, tracking: OrphanTracking): void {
+  if (tracking.inboxes.size === 0) return;
+  for (const member of members)
+    if (listBufferedEntries(tracking, member).length === 0) tracking.inboxes.delete(member.id);
+}
+
 /**
- * Returns the `known` entries that are still on their way to a live replica, plus any that `sender` has in flight. Call
- * it only in a command or at a full second: at other times, the queue's content depends on the execution mode.
+ * Returns the known entries that are still on their way to a live replica. When `sender` loses data, the result also has
+ * its entries in flight, and all buffered entries. Call it only in a command or at a full second: at other times, the
+ * queue's content depends on the execution mode.
  */
 export function listOrphanedEntries(
   { queue, members }: ClusterView,
-  known: readonly OrphanedEntry[],
+  tracking: OrphanTracking,
   sender?: ReplicaId,
 ): readonly OrphanedEntry[] {
-  const knownFlights = new Set(known.map(({ flightId }) => flightId));
-  return queue.inOrder().flatMap((queued) => {
+  const knownFlights = new Set(tracking.orphaned.map(({ flightId }) => flightId));
+  const inFlight = queue.inOrder().flatMap((queued) => {
     if (queued.kind !== "message") return [];
-    const { id, from, to, message } = queued;
-    if (message.kind !== "appendEntries" || !isReplica(to) || members[slotOf(to)]?.alive !== true) return [];
-    if (from !== sender && !knownFlights.has(id)) return [];
-    return message.entries.map((entry) => ({ flightId: id, appendedAt: entry.appendedAt, ...versionOf(entry) }));
+    const { id, from, to } = queued;
+    if (!isReplica(to) || members[slotOf(to)]?.alive !== true) return [];
+    return from === sender || knownFlights.has(id) ? listEntries(queued) : [];
   });
+  const buffered = members.flatMap((member) => (member.id === sender ? [] : listBufferedEntries(tracking, member)));
+  return [...inFlight, ...buffered.filter(({ flightId }) => sender !== undefined || knownFlights.has(flightId))];
 }

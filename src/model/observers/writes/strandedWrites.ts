@@ -9,12 +9,14 @@ import { filterReachable, listRunningReplicas } from "../../cluster/quorumHealth
 import { liveLeader, type Member } from "../../cluster/world.ts";
 import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { Frame } from "../../protocol/frame.ts";
+import { compareVersions } from "../../protocol/item.ts";
 import { meetsQuorum, quorumRulesOf } from "../../protocol/replication/quorumRules.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { findContenders } from "../replication/logSurvival.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { Losses } from "./lostWrites.ts";
-import { isHeldBy, unsettledWrites } from "./writeDurability.ts";
+import { listBufferedEntries } from "./orphanedEntries.ts";
+import { isHeldBy, isOnlyInFlight, unsettledWrites } from "./writeDurability.ts";
 
 /** The running replicas that can keep leading or take over, so that their writes are safe. */
 function findViableLeaders(cluster: ClusterView, truth: GroundTruth, leader: Member | undefined): readonly Member[] {
@@ -35,6 +37,12 @@ function listMembers({ members }: ClusterView, { slots }: GroundTruth): readonly
   return members.filter(({ id }) => slots.includes(slotOf(id)));
 }
 
+/** Returns a test that is true for a replica with the write on its disk or, if no disk has it, in its inbox. */
+function createHolderTest(truth: GroundTruth, write: AcknowledgedWrite): (member: Member) => boolean {
+  if (!isOnlyInFlight(truth, write.version)) return ({ id }) => isHeldBy(write, slotOf(id));
+  return (member) => listBufferedEntries(truth, member).some((entry) => compareVersions(entry, write.version) === 0);
+}
+
 export function listStrandedWrites(
   cluster: ClusterView,
   truth: GroundTruth,
@@ -52,7 +60,7 @@ export function listStrandedWrites(
     const rivals = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
     const protects = (one: Member): boolean =>
       viable.includes(one) || (running.includes(one.id) && filterReachable(cluster, one.id, rivals).length > 0);
-    const holders = members.filter(({ id }) => isHeldBy(write, slotOf(id)));
+    const holders = members.filter(createHolderTest(truth, write));
     return rivals.length > 0 && holders.length > 0 && !holders.some(protects);
   });
 }
@@ -65,7 +73,7 @@ export function buildStrandedPart(
 ): Pick<Frame, "stranded"> {
   if (writes.length === 0) return {};
   const holders = listMembers(cluster, truth)
-    .map(({ id }) => id)
-    .filter((id) => writes.some((write) => isHeldBy(write, slotOf(id))));
+    .filter((member) => writes.some((write) => createHolderTest(truth, write)(member)))
+    .map(({ id }) => id);
   return { stranded: { count: writes.length, holders } };
 }

@@ -58,6 +58,7 @@ export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, pe
     isMixed: false,
     unsettled: new Map(),
     orphaned: [],
+    inboxes: new Map(),
     settled: mapWriteGroups(() => new Map()),
     areSettledAtRisk: false,
     truth,

@@ -9,7 +9,7 @@ import { explain } from "../../../../src/model/history/explain.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { hasEntry } from "../../../../src/model/observers/replication/logSurvival.ts";
 import { computeLosses, missingWrites } from "../../../../src/model/observers/writes/lostWrites.ts";
-import { listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
+import { buildStrandedPart, listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
 import { logEnd } from "../../../../src/model/replica/log.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
@@ -110,6 +110,60 @@ describe.each(["before", "after"])("with the wipe %s the acknowledgement arrives
   it("is lost at once if the followers lose their disks too", () => {
     const { run, monitor, leader } = wipeLeader();
     for (const { id } of run.state.members) if (id !== leader.id) run.command({ kind: "wipe", replicaId: id });
+    expect(monitor.lostWrites).toBe(1);
+  });
+});
+
+describe("a write that only paused followers have buffered", () => {
+  function wipeLeader() {
+    const { cluster, workload, ...rest } = defaultRun(7);
+    const config = {
+      ...rest,
+      cluster: { ...cluster, mode: "asynchronous" as const },
+      workload: { ...workload, dataset: "colours" as const, writesPerSecond: 0 },
+    };
+    const run = withMonitor(new InlineRun(config, tinyDataset));
+    const { state } = run;
+    run.runUntil(seconds(2));
+    // This write tells the client who leads.
+    run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-02" } });
+    run.runUntil(seconds(3));
+    const leader = present(liveLeader(state), "a leader");
+    const followers = state.members.map(({ id }) => id).filter((id) => id !== leader.id);
+    for (const replicaId of followers) run.command({ kind: "pause", replicaId });
+    run.command({ kind: "write", client: clientId(1), draft: { kind: "delete", id: "colour-01" } });
+    stepUntil(run, () => state.counters.writesAcknowledged === 2);
+    const version = logEnd(leader.disk);
+    run.runUntil(seconds(3.5));
+    run.command({ kind: "wipe", replicaId: leader.id });
+    run.runUntil(seconds(8));
+    const monitor = monitorOf(state);
+    const isStored = () => state.members.some((member) => hasEntry(monitor.truth, member, version));
+    expect(isStored()).toBe(false);
+    return { run, monitor, isStored, followers };
+  }
+
+  it("is at risk during the pause, and safe afterwards", () => {
+    const { run, monitor, isStored, followers } = wipeLeader();
+    const listStranded = () => listStrandedWrites(run.state, monitor.truth, computeLosses(run.state, monitor));
+    expect(computeLosses(run.state, monitor).count).toBe(0);
+    expect(buildStrandedPart(run.state, monitor.truth, listStranded()).stranded).toEqual({
+      count: 1,
+      holders: followers,
+    });
+    for (const replicaId of followers) run.command({ kind: "resume", replicaId });
+    run.runUntil(seconds(14));
+    expect(isStored()).toBe(true);
+    expect(monitor.lostWrites).toBe(0);
+    expect(listStranded()).toEqual([]);
+    expect(monitor.truth.inboxes.size).toBe(0);
+  });
+
+  it("is lost if the followers restart, which empties their inboxes", () => {
+    const { run, monitor, followers } = wipeLeader();
+    for (const replicaId of followers)
+      for (const kind of ["crash", "restart", "pause"] as const) run.command({ kind, replicaId });
+    run.runUntil(seconds(9));
     expect(monitor.lostWrites).toBe(1);
   });
 });
