@@ -79,7 +79,7 @@ export function queueAxisMax(value: number): number {
   return niceAxisMax(value, SMALLEST_QUEUE_AXIS);
 }
 
-const MIN_LATENCY = millis(1);
+export const MIN_LATENCY = millis(1);
 /** Latency at the upper end of the lane for writes. Longer ones are drawn there too. */
 export const MAX_LATENCY = seconds(2);
 

@@ -18,6 +18,7 @@ import { type AxisStore, createAxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
 import { ExpandedControls } from "./ExpandedControls.tsx";
 import { FaultButtons } from "./FaultButtons.tsx";
+import { PastNotice } from "./PastNotice.tsx";
 import { NowButton, PlayButton, StepButtons } from "./PlaybackButtons.tsx";
 import { SearchButton } from "./SearchButton.tsx";
 import { SpeedPresets, SpeedSelect } from "./SpeedControls.tsx";
@@ -125,16 +126,19 @@ export function TimePanel() {
   const size = useAxisSize(isOpen, isSpacious);
   usePhoneTimeline(isNarrow);
   return (
-    <div className="foot" data-open={isOpen}>
-      {isOpen ? <ExpandedControls axis={axis} /> : null}
-      {isNarrow ? <PhoneControls /> : <BasicControls isSpacious={isSpacious} />}
-      {size === undefined ? null : (
-        <div className="foot-axis relative">
-          <TimeAxis axis={axis} size={size} />
-          <NowButton axis={axis} />
-        </div>
-      )}
-      {isNarrow && !isOpen ? null : <TimelineToggle isOpen={isOpen} />}
-    </div>
+    <>
+      {size === undefined ? <PastNotice /> : null}
+      <div className="foot" data-open={isOpen}>
+        {isOpen ? <ExpandedControls axis={axis} /> : null}
+        {isNarrow ? <PhoneControls /> : <BasicControls isSpacious={isSpacious} />}
+        {size === undefined ? null : (
+          <div className="foot-axis relative">
+            <TimeAxis axis={axis} size={size} />
+            <NowButton axis={axis} />
+          </div>
+        )}
+        {isNarrow && !isOpen ? null : <TimelineToggle isOpen={isOpen} />}
+      </div>
+    </>
   );
 }

@@ -6,6 +6,7 @@ import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { type AxisPaintData, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
 import { paintHighlightedLine, paintReplicaLines, setLinePath } from "./replicaLines.ts";
+import { paintScaleLabel } from "./scaleLabel.ts";
 
 /** The lowest recall is drawn when several samples are on the same pixel. */
 const STYLE = { rowOf: ({ recall }: RecallSample) => recall, keeps: "lowest" } as const;
@@ -35,6 +36,9 @@ export function recallLane(picture: AxisPaintData, row: AxisRow): CachedLane {
         strokeLine(context, picture.ink.ink2, 1.75);
         paintHighlightedLine(context, picture, shape, first);
       }),
-    paintFrame: (context) => paintBaseline(context, picture, row),
+    paintFrame: (context) => {
+      paintBaseline(context, picture, row);
+      paintScaleLabel(context, picture, row, `${Math.round(100 * floor)}–100%`);
+    },
   };
 }

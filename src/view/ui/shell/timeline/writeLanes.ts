@@ -1,15 +1,19 @@
 /** The timeline's three write lanes: individual writes, latency percentiles and availability. */
+import { toMillis, toSeconds } from "../../../../base/units.ts";
 import type { WriteSample } from "../../../../model/protocol/frame.ts";
 import type { LaneSource } from "../../../layout/timeline/laneColumns.ts";
-import { isUnacknowledged, latencyHeight, MAX_LATENCY } from "../../../layout/timeline/laneScales.ts";
+import { isUnacknowledged, latencyHeight, MAX_LATENCY, MIN_LATENCY } from "../../../layout/timeline/laneScales.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";
 import { bucketLength, bucketsBetween, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { type AxisPaintData, type LaneContext, strokeLine } from "./axisPaintData.ts";
 import { type CachedLane, paintBaseline, SAMPLE_OVERDRAW_PX, visibleSamples, withRowClip } from "./cachedLane.ts";
+import { paintScaleLabel } from "./scaleLabel.ts";
 
 /** Half the size of the dot for an acknowledged write, and the radius of the ring for any other, in CSS pixels. */
 const DOT = 1.5;
 const RING = 3;
+
+const LATENCY_RANGE = `${toMillis(MIN_LATENCY)} ms–${toSeconds(MAX_LATENCY)} s, log`;
 
 /** The vertical position in CSS pixels for a latency in microseconds. */
 function heightOf(row: AxisRow, latency: number): number {
@@ -26,7 +30,10 @@ export function writesLane(picture: AxisPaintData, row: AxisRow): CachedLane {
     scale: MAX_LATENCY,
     paintPast: (context, left) =>
       withRowClip(context, picture, row, () => paintDots(context, picture, row, source, left)),
-    paintFrame: (context) => paintBaseline(context, picture, row),
+    paintFrame: (context) => {
+      paintBaseline(context, picture, row);
+      paintScaleLabel(context, picture, row, LATENCY_RANGE);
+    },
   };
 }
 
@@ -80,6 +87,7 @@ export function paintQuantiles(context: CanvasRenderingContext2D, picture: AxisP
     strokeLine(context, ink.ink, 2);
   });
   paintBaseline(context, picture, row);
+  paintScaleLabel(context, picture, row, LATENCY_RANGE);
 }
 
 /** Draws the share of writes that were acknowledged. The missing part up to 100 % is dark. */
@@ -100,4 +108,5 @@ export function paintAvailability(context: CanvasRenderingContext2D, picture: Ax
     }
   });
   paintBaseline(context, picture, row);
+  paintScaleLabel(context, picture, row, "0–100%");
 }

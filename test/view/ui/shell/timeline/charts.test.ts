@@ -1,8 +1,11 @@
 // Tests the heights of the timeline's charts, and the peaks that they label.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import { DEFAULT_LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
+import { DEFAULT_LANES, LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
+import type { LaneCache } from "../../../../../src/view/ui/shell/timeline/laneCache.ts";
+import { paintAxis } from "../../../../../src/view/ui/shell/timeline/paintAxis.ts";
 import { findPeaks, placePeakLabel } from "../../../../../src/view/ui/shell/timeline/peakLabels.ts";
+import { buildPaintData, longHistory } from "./axisFixtures.ts";
 
 describe("the heights of the charts", () => {
   it("are at least 40 px, also beside the recall lane", () => {
@@ -50,4 +53,23 @@ it("places a peak's label clear of the curve: after it, or else before it, or el
 
 it("adds the lag lane to the collapsed axis without moving other rows", () => {
   expect({ ...layoutAxisRows("compact", ["lag"]), lag: undefined }).toEqual(layoutAxisRows("compact", []));
+});
+
+it("names the range of the recall, latency and availability lanes", () => {
+  const picture = { ...buildPaintData(longHistory([0.5, 1])), rows: layoutAxisRows("full", LANES) };
+  const written: [string, number][] = [];
+  const methods = {
+    measureText: (text: string) => ({ width: 6 * text.length }),
+    fillText: (text: string, _: number, y: number) => written.push([text, y]),
+  };
+  const context = new Proxy({} as CanvasRenderingContext2D, {
+    get: (_, name) => Reflect.get(methods, name) ?? (() => {}),
+  });
+  paintAxis(context, picture, { paint: () => {} } as unknown as LaneCache);
+  const readRow = ({ top, height } = { top: 0, height: 0 }) =>
+    written.filter(([, y]) => y > top && y < top + height).map(([text]) => text);
+  expect(readRow(picture.rows.recall)).toEqual([expect.stringMatching(/^(0|50|75|90)–100%$/)]);
+  expect(readRow(picture.rows.writes)).toEqual(["1 ms–2 s, log"]);
+  expect(readRow(picture.rows.quantiles)).toEqual(["1 ms–2 s, log"]);
+  expect(readRow(picture.rows.availability)).toEqual(["0–100%"]);
 });

@@ -468,6 +468,17 @@ describe("on a phone", () => {
     expect(screen.getByRole("button", { name: "Search products" })).toBeVisible();
   });
 
+  it("says that you are in the past while the timeline is closed, and offers the way back", async () => {
+    const { user, session, emit } = await showHistory();
+    await user.click(screen.getByRole("button", { name: "Timeline" }));
+    expect(screen.queryByText(/in the past/)).toBeNull();
+    await emit({ virtualNow: millis(2_742), travelled: { ...aFrame().travelled, end: millis(12_742) } });
+    expect(screen.getByText("You are 10.0 s in the past.")).toBeVisible();
+    await user.click(screen.getByRole("button", { name: "Back to now" }));
+    await vi.waitFor(() => expect(session.sought).toHaveLength(1));
+    expect(session.sought[0]).toEqual(millis(12_742));
+  });
+
   it("shows either a panel or the timeline, which opens for a jump to a time", async () => {
     const { user, store } = await showWholePage();
     act(() => store.getState().closePanel());

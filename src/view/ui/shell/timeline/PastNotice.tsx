@@ -1,0 +1,25 @@
+/** Says that the playhead is in the past, where the footer has no space for the time axis. */
+import { ChevronsRight } from "lucide-react";
+import type { ReactNode } from "react";
+import { micros } from "../../../../base/units.ts";
+import { describeDuration } from "../../../store/format.ts";
+import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
+import { useAction } from "../../shared/controls/ActionButton.tsx";
+import { Button } from "../../shared/controls/Button.tsx";
+import { useView } from "../../shared/hooks/appContext.ts";
+
+export function PastNotice(): ReactNode {
+  const { isAllowed: isPast, perform } = useAction("backToNow");
+  const isOffered = useView((state) => !isLessonOpen(state));
+  const distance = useView(({ travelled, virtualNow }) => travelled.end - virtualNow);
+  if (!isPast || !isOffered) return null;
+  return (
+    <div className="foot-past row apart small pad-x-2">
+      <p className="strong digits">You are {describeDuration(micros(distance))} in the past.</p>
+      <Button onClick={perform}>
+        Back to now
+        <ChevronsRight size={16} aria-hidden="true" />
+      </Button>
+    </div>
+  );
+}
