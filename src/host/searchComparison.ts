@@ -15,6 +15,7 @@ import { monitorOf } from "../model/observers/monitor.ts";
 import { trySearchableMirrorOf } from "../model/observers/replication/replicaMirror.ts";
 import { leadingMember, measureLagAndQueue } from "../model/observers/replication/replicationLag.ts";
 import { listUnsearchableIds } from "../model/observers/search/unsearchableItems.ts";
+import { createLossLookup } from "../model/observers/writes/lostWrites.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/writes/unacknowledgedWrites.ts";
 import { LIMITS } from "../model/protocol/config/limits.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
@@ -158,11 +159,13 @@ export async function compareSearch(
     remainingReplicas(state).map((member) => searchReplica(state, stores, member, context)),
   );
   const ids = new Set([truth, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
+  const lossOf = createLossLookup(state, acknowledged);
   const standing = [...ids].flatMap((id) => {
     const known = acknowledged.truth.get(id);
     if (known === undefined) return [];
     const { version, item, write } = known;
-    const standing = { id, version, deleted: item === undefined, lost: write?.lost ?? false };
+    const loss = lossOf(write);
+    const standing = { id, version, deleted: item === undefined, lost: loss === "lost", atRisk: loss === "atRisk" };
     return [item === undefined ? standing : { ...standing, payload: item.payload }];
   });
   return { at: state.now, k, truth, answers, standing };

@@ -31,6 +31,7 @@ const LEGACY_ONLY_OPTIONS = [
   "cluster.rollingRestart",
   "cluster.restartQuorum",
   "cluster.wipedLeader",
+  "cluster.siblingLookup",
   "shards.onJoin",
   "workload.dealing",
   "workload.leaderProbes",

@@ -6,6 +6,7 @@ import { deepEqual } from "../../../base/equality.ts";
 import type { Micros } from "../../../base/units.ts";
 import { remainingReplicas } from "../../cluster/membership.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
+import type { ClusterState } from "../../cluster/state.ts";
 import type { Member } from "../../cluster/world.ts";
 import type { Item, Version } from "../../protocol/item.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
@@ -21,7 +22,9 @@ import {
   type ShardedItems,
 } from "../../protocol/replication/replicaContents.ts";
 import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
+import { monitorOf } from "../monitor.ts";
 import { listUnsearchableIds } from "../search/unsearchableItems.ts";
+import { createLossLookup, type LossLookup } from "../writes/lostWrites.ts";
 import { deletedSince } from "../writes/writeDurability.ts";
 import { listIncomingItems } from "./incomingWrites.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
@@ -51,9 +54,10 @@ const UNSEARCHABLE = byteOf("unsearchable");
 const LOST_HERE = byteOf("lost");
 
 /** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
-function acknowledgedStateOf({ item, write }: ItemTruth): number {
-  if (item === undefined) return write?.lost === true ? DELETE_LOST : DELETED;
-  return write?.lost === true ? LOST : TRUE;
+function acknowledgedStateOf({ item, write }: ItemTruth, lossOf: LossLookup): number {
+  const isLost = lossOf(write) === "lost";
+  if (item === undefined) return isLost ? DELETE_LOST : DELETED;
+  return isLost ? LOST : TRUE;
 }
 
 /** The newest acknowledged version of each item, by the item's position. */
@@ -126,22 +130,25 @@ export class ItemLedger {
     const present = remainingReplicas(state);
     const live = present.map((member) => this.#live(state, member));
     const size = this.#shown.length;
-    const truth = this.#truth(size);
+    const truth = this.#truth(size, createLossLookup(state, acknowledged));
     const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
     return { ...this.#buildUpdate(state.now, known, truth.marks), replicas };
   }
 
-  /** The items of a sharded cluster, and the shard of each. `truths` has the truth of each shard. */
-  storeItems(at: Micros, truths: readonly GroundTruth[], known: HoldingsCursor): ShardedItems {
+  /** The items of a sharded cluster, and the shard of each. `clusters` has the state of each shard. */
+  storeItems(at: Micros, clusters: readonly ClusterState[], known: HoldingsCursor): ShardedItems {
+    const truths = clusters.map((cluster) => monitorOf(cluster).truth);
     for (const { truth } of truths) for (const { item } of truth.values()) if (item !== undefined) this.#show(item);
     const marks = new Uint8Array(this.#shown.length);
     const shards = new Uint8Array(this.#shown.length);
     // No item is in two shards, so the items of all shards can be joined.
-    for (const [shard, { truth }] of truths.entries()) {
-      for (const [id, own] of truth) {
+    for (const [shard, cluster] of clusters.entries()) {
+      const { truth } = monitorOf(cluster);
+      const lossOf = createLossLookup(cluster, truth);
+      for (const [id, own] of truth.truth) {
         const position = this.#positions.get(id);
         if (position === undefined) continue;
-        marks[position] = acknowledgedStateOf(own);
+        marks[position] = acknowledgedStateOf(own, lossOf);
         shards[position] = shard;
       }
     }
@@ -179,14 +186,14 @@ export class ItemLedger {
     return position !== undefined && this.#standings.get(item.id)?.item !== undefined ? position : this.#show(item);
   }
 
-  #truth(size: number): TruthColumns {
+  #truth(size: number, lossOf: LossLookup): TruthColumns {
     const marks = new Uint8Array(size);
     const keys = new Float64Array(size);
     for (const [id, own] of this.#standings) {
       const position = this.#positions.get(id);
       if (position === undefined) continue;
       keys[position] = versionSortKey(own.version);
-      marks[position] = acknowledgedStateOf(own);
+      marks[position] = acknowledgedStateOf(own, lossOf);
     }
     return { marks, keys };
   }

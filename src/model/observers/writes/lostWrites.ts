@@ -47,7 +47,7 @@ function doomedInSnapshot(truth: GroundTruth, canSurvive: VersionTest, member: M
 /** For each replica, the acknowledged writes that it will have to roll back. */
 export function doomedByReplica(
   cluster: ClusterView,
-  { truth }: LossTracking,
+  { truth }: Pick<LossTracking, "truth">,
 ): readonly (readonly AcknowledgedWrite[])[] {
   if (truth.unsettled.size === 0) return cluster.members.map(() => []);
   const canSurvive = createSurvivalTest(cluster, truth);
@@ -106,6 +106,19 @@ function listPendingLosses(
       (members[slot]?.alive && members[slot].status.role === "leader") || !writes.some(({ lost }) => lost),
   );
   return [...new Set(pending.flat())];
+}
+
+/** Returns what the screen calls a write that the cluster will not keep, and undefined for any other write. */
+export type LossLookup = (write: AcknowledgedWrite | undefined) => "atRisk" | "lost" | undefined;
+
+export function createLossLookup(cluster: ClusterView, truth: GroundTruth): LossLookup {
+  const byReplica = doomedByReplica(cluster, { truth });
+  const [doomed, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
+  return (write) => {
+    if (write === undefined) return undefined;
+    if (pending.has(write)) return "atRisk";
+    return write.lost || doomed.has(write) ? "lost" : undefined;
+  };
 }
 
 /** The lost and doomed writes of a cluster. */

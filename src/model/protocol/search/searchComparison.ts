@@ -52,6 +52,8 @@ export interface SearchComparison {
     readonly version: Version;
     readonly deleted: boolean;
     readonly lost: boolean;
+    /** True if the write awaits its rollback, after which it is `lost`. */
+    readonly atRisk?: boolean;
     /** The item's content in this version; undefined for a deleted item. */
     readonly payload?: ItemPayload;
   }[];

@@ -3,13 +3,14 @@ import { plural } from "../../../base/formatText.ts";
 import { countDrillFailures } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { countFailedRequests, type FailedRequests } from "../../store/requests/failedRequests.ts";
+import { countWrongResults, selectWrongSources, type WrongResultCounts } from "../../store/search/wrongResults.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { selectLossFigures } from "../../store/writes/lostWrites.ts";
 import { listFailures } from "../requests/counterText.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 
 export interface RunVerdict {
-  /** "failed" means that no write is lost, but clients met failed requests or stale results. */
+  /** "failed" means that no write is lost, but clients met failed requests or wrong results. */
   readonly state: GuaranteeSummary["state"] | "failed" | "conflict";
   readonly label: string;
   /** Replaces `label` in a narrow toolbar. */
@@ -22,15 +23,23 @@ function createVerdict(state: RunVerdict["state"], label: string, short: string)
   return { state, label, short, description: label };
 }
 
-function judgeRequests(failed: FailedRequests, stale: number): RunVerdict | undefined {
+function judgeRequests(failed: FailedRequests, { stale, wrong }: WrongResultCounts): RunVerdict | undefined {
   const total = failed.writes + failed.reads + failed.searches;
-  if (total + stale === 0) return undefined;
-  const staleResults = plural(stale, "stale result");
-  if (total === 0) return createVerdict("failed", `${staleResults}, nothing lost`, `${formatCount(stale)} stale`);
+  const [flawed, flaw] = wrong > 0 ? [wrong, "wrong"] : [stale, "stale"];
+  if (total + flawed === 0) return undefined;
+  const results = plural(flawed, `${flaw} result`);
+  if (total === 0) return createVerdict("failed", `${results}, nothing lost`, `${formatCount(flawed)} ${flaw}`);
   const failures = listFailures(failed);
   const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
-  const rest = stale > 0 ? staleResults : `${total === failed.writes ? "none" : "nothing"} lost`;
+  const rest = flawed > 0 ? results : `${total === failed.writes ? "none" : "nothing"} lost`;
   return createVerdict("failed", `${subject} failed, ${rest}`, `${formatCount(total)} failed`);
+}
+
+function judgePreview(sources: readonly string[]): RunVerdict | undefined {
+  const [first] = sources;
+  if (first === undefined) return undefined;
+  const where = sources.length === 1 ? first : plural(sources.length, "replica");
+  return createVerdict("failed", `wrong results on ${where}, nothing lost`, "wrong results");
 }
 
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
@@ -60,10 +69,17 @@ function judgeRun(view: ViewState): RunVerdict {
       `${plural(recovered, "lost write")} recovered`,
       `${formatCount(recovered)} recovered`,
     );
-  const stale = view.sharded === undefined ? (view.customers?.stale ?? 0) : 0;
-  const label =
-    state === "intact" ? `${plural(view.requests?.writes.succeeded ?? 0, "write")}, nothing lost` : sentence;
-  return judgeRequests(failed, stale) ?? { ...verdict, label };
+  const results = countWrongResults(view);
+  const warning = judgeRequests(failed, results) ?? judgePreview(selectWrongSources(view));
+  if (warning !== undefined || state !== "intact") return warning ?? verdict;
+  const { inexact } = results;
+  if (inexact > 0)
+    return createVerdict(
+      "counted",
+      `${plural(inexact, "inexact result")}, nothing lost`,
+      `${formatCount(inexact)} inexact`,
+    );
+  return { ...verdict, label: `${plural(view.requests?.writes.succeeded ?? 0, "write")}, nothing lost` };
 }
 
 export function selectVerdict(view: ViewState): RunVerdict {

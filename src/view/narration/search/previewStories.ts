@@ -8,7 +8,6 @@ import { isConnected } from "../../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { FIXED_BY_CATCH_UP, type MarkedResults } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
-import { classifyLosses } from "../../store/writes/lostWrites.ts";
 import {
   type ClusterHealth,
   canAcknowledgeWrites,
@@ -176,11 +175,11 @@ function narrateWrongAnswer(
       ...(restore ? { question: "What if nothing were slow?", step: restore } : next),
     };
   }
-  if (marks.has("lost")) {
+  if (marks.has("lost") || marks.has("atRisk")) {
     const mode = nameEarlierLossModes(context.facts);
     const write = mode === undefined ? "An acknowledged write" : `A write from ${mode}`;
     return {
-      sentence: `${write} ${classifyLosses(context.facts).pending > 0 ? "will be rolled back" : "was lost"}.`,
+      sentence: `${write} ${marks.has("lost") ? "was lost" : "will be rolled back"}.`,
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "wrong")
         : "The client will keep seeing wrong results.",

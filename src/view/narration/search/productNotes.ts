@@ -61,6 +61,8 @@ export function getProductNote(product: MarkedResult): Note | undefined {
       return describeStaleProduct(product);
     case "ghost":
       return { words: "was deleted" };
+    case "atRisk":
+      return { words: "its latest write is at risk" };
     case "lost":
       return isShown ? describeLostUpdate(product) : { words: "lost" };
   }

@@ -6,7 +6,7 @@ import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { describeDuration } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
-import type { SearchMark } from "../../store/search/searchTable.ts";
+import { type SearchMark, STALE_MARKS } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";
 import type { PreviewContext } from "./previewStories.ts";
 
@@ -44,17 +44,15 @@ export interface AnswerVerdict {
   readonly tone: "correct" | "neutral" | "down" | "warning" | "lost";
 }
 
-const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
-
-/** Counts the worst kind of fault in an answer. `isAtRisk` tells whether an item's write still awaits its rollback. */
-export function judgeAnswer(products: readonly MarkedResult[], isAtRisk: (id: string) => boolean): AnswerVerdict {
+/** Counts the worst kind of fault in an answer. */
+export function judgeAnswer(products: readonly MarkedResult[]): AnswerVerdict {
   const count = (marks: readonly SearchMark[]): number =>
     products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
-  const lost = products.filter(({ mark, item }) => mark === "lost" && !isAtRisk(item.id)).length;
+  const lost = count(["lost"]);
   if (lost > 0) return { words: `${lost} lost`, tone: "lost" };
   const faults = [
     { word: "stale", total: count(STALE_MARKS) },
-    { word: "at risk", total: count(["lost"]) },
+    { word: "at risk", total: count(["atRisk"]) },
     { word: "missed", total: count(["skipped", "displaced"]) },
   ];
   const worst = faults.find(({ total }) => total > 0);

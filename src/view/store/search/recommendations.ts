@@ -14,10 +14,17 @@ import type {
 import { shownName } from "../../names/shownNames.ts";
 import { formatList } from "../format.ts";
 import type { ReplicaSummary } from "../runState.ts";
-import { classifyMissingItem, classifyReturnedItem } from "./searchTable.ts";
+import { classifyMissingItem, classifyReturnedItem, getLossMark } from "./searchTable.ts";
 
 /** The mark of a recommendation; `unconfirmed` is no fault. `newerLost`, `deleteLost`: the correcting write is lost. */
-export type RecommendationMark = "outdated" | "ghost" | "unsearchable" | "unconfirmed" | "newerLost" | "deleteLost";
+export type RecommendationMark =
+  | "outdated"
+  | "ghost"
+  | "unsearchable"
+  | "unconfirmed"
+  | "atRisk"
+  | "newerLost"
+  | "deleteLost";
 
 export interface RecommendationCard {
   /** The product as this replica has it. */
@@ -42,6 +49,7 @@ export interface RecommendationList {
   readonly skipped: readonly Item[];
   /** Products that a write which is not acknowledged yet has replaced, deleted or pushed out. This is no fault. */
   readonly unconfirmed: readonly Item[];
+  readonly atRisk: readonly Item[];
   readonly lost: readonly Item[];
 }
 
@@ -53,6 +61,7 @@ export const NO_RECOMMENDATIONS: RecommendationList = {
   displaced: [],
   skipped: [],
   unconfirmed: [],
+  atRisk: [],
   lost: [],
 };
 
@@ -81,9 +90,9 @@ function whyAbsent(
   cards: readonly RecommendationCard[],
 ): Absence {
   if (answer.neighbours.some((found) => found.id === id)) return cards.some(isFault) ? "displaced" : "unconfirmed";
-  const isLost = comparison.standing.some((known) => known.id === id && known.lost);
+  const loss = getLossMark(comparison.standing.find((known) => known.id === id));
   const score = comparison.truth.find((known) => known.id === id)?.score;
-  return classifyMissingItem(answer, id, { isLost, k: comparison.k, score });
+  return classifyMissingItem(answer, id, { loss, k: comparison.k, score });
 }
 
 /** The recommendations for `itemId`. The search must have asked for one more than `k`, as it finds the product too. */
@@ -107,19 +116,30 @@ export function buildRecommendations(
   const absentAs = (reason: Absence) =>
     absent.filter(({ id }) => (answer === undefined ? "missing" : whyAbsent(comparison, answer, id, cards)) === reason);
   const [missing, displaced, skipped] = [absentAs("missing"), absentAs("displaced"), absentAs("skipped")];
-  const [unconfirmed, lost] = [absentAs("unconfirmed"), absentAs("lost")];
+  const [unconfirmed, atRisk, lost] = [absentAs("unconfirmed"), absentAs("atRisk"), absentAs("lost")];
   const isWrong = cards.some(isFault) || absent.length > unconfirmed.length;
   const state = cards.length === 0 ? "empty" : isWrong ? "wrong" : "right";
-  return { state, cards, missing, unsearchable: absentAs("unsearchable"), displaced, skipped, unconfirmed, lost };
+  return {
+    state,
+    cards,
+    missing,
+    unsearchable: absentAs("unsearchable"),
+    displaced,
+    skipped,
+    unconfirmed,
+    atRisk,
+    lost,
+  };
 }
 
 /** The newest state of a product. `lost`: its newest write is lost. `deleteLost`: the write that deleted it is lost. */
-export type ProductStatus = "known" | "deleted" | "unconfirmed" | "lost" | "deleteLost" | "nowhere";
+export type ProductStatus = "known" | "deleted" | "unconfirmed" | "atRisk" | "lost" | "deleteLost" | "nowhere";
 
 /** The state of the product `itemId`, found by a search with its own embedding. */
 export function getProductStatus({ answers, standing }: SearchComparison, itemId: string): ProductStatus {
   const known = standing.find(({ id }) => id === itemId);
   if (known !== undefined) {
+    if (known.atRisk) return "atRisk";
     if (known.lost) return known.deleted ? "deleteLost" : "lost";
     return known.deleted ? "deleted" : "known";
   }
@@ -163,13 +183,15 @@ function describeStaleness(window: RecommendationList, then: boolean): string | 
   return missing.length > 0 ? `it ${then ? "was" : "is"} missing ${named(missing)}` : undefined;
 }
 
-/** A fault that stays because an acknowledged write is lost. */
+/** A fault that stays because an acknowledged write is lost, or awaits its rollback. */
 function describeLoss(window: RecommendationList): string | undefined {
   const [older, undeleted] = [markedAs("newerLost", window), markedAs("deleteLost", window)];
   const { lost } = window;
   if (lost.length > 0) return `${named(lost)} ${lost.length === 1 ? "is" : "are"} permanently lost`;
   if (older.length > 0) return `the acknowledged update of ${named(older)} is permanently lost`;
-  return undeleted.length > 0 ? `the acknowledged delete of ${named(undeleted)} is permanently lost` : undefined;
+  if (undeleted.length > 0) return `the acknowledged delete of ${named(undeleted)} is permanently lost`;
+  const atRisk = [...window.atRisk, ...markedAs("atRisk", window)];
+  return atRisk.length > 0 ? `the latest write of ${named(atRisk)} is at risk` : undefined;
 }
 
 function describeCorrectResult({ cards, unconfirmed }: RecommendationList): string {

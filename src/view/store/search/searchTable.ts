@@ -13,9 +13,10 @@ import type {
 } from "../../../model/protocol/search/searchComparison.ts";
 
 /**
- * `missing`, `outdated` and `ghost` (a deleted item) disappear by themselves, `lost` does not. `displaced`: a wrong
- * item took its place. `skipped`: an approximate index missed it. `unconfirmed` is no fault: a newer write is not
- * acknowledged yet. `unsearchable`: the replica has the newest write, and its next refresh corrects the answer.
+ * `missing`, `outdated` and `ghost` (a deleted item) disappear by themselves, `lost` does not. `atRisk`: the write awaits
+ * its rollback. `displaced`: a wrong item took its place. `skipped`: an approximate index missed it. `unconfirmed` is no
+ * fault: a newer write is not acknowledged yet. `unsearchable`: the replica has the newest write, and its next refresh
+ * corrects the answer.
  */
 export type SearchMark = (typeof SEARCH_MARKS)[number];
 
@@ -28,8 +29,11 @@ const SEARCH_MARKS = [
   "outdated",
   "ghost",
   "unconfirmed",
+  "atRisk",
   "lost",
 ] as const;
+
+export const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
 
 /** The place of one item in the answer of one replica, and the mark for its fault. */
 export interface SearchCell {
@@ -83,6 +87,18 @@ interface SearchTable {
 
 type Standing = SearchComparison["standing"][number];
 
+export type LossMark = "atRisk" | "lost";
+
+/** Undefined if the cluster can still keep the item's newest acknowledged write. */
+export function getLossMark(standing: Standing | undefined): LossMark | undefined {
+  if (standing?.atRisk) return "atRisk";
+  return standing?.lost ? "lost" : undefined;
+}
+
+export function isLossMark(mark: SearchMark | undefined): mark is LossMark {
+  return mark === "atRisk" || mark === "lost";
+}
+
 /** The mark for an item that is in an answer; undefined if the answer is right about it. */
 export function classifyReturnedItem(
   { id, version }: JudgedNeighbour,
@@ -93,7 +109,8 @@ export function classifyReturnedItem(
   const order = replaced.includes(id) ? -1 : compareVersions(version, standing.version);
   if (order > 0) return "unconfirmed";
   if (order === 0 && !standing.deleted) return undefined;
-  if (standing.lost) return "lost";
+  const loss = getLossMark(standing);
+  if (loss !== undefined) return loss;
   if (unsearchable.includes(id)) return "unsearchable";
   return standing.deleted ? "ghost" : "outdated";
 }
@@ -120,7 +137,7 @@ function cellOf(
   const place = alive ? places.get(id) : undefined;
   if (place === undefined) {
     const isLacked = alive && trueRank !== undefined;
-    const mark = isLacked ? classifyMissingItem(answer, id, { isLost: standing?.lost === true, k, score }) : undefined;
+    const mark = isLacked ? classifyMissingItem(answer, id, { loss: getLossMark(standing), k, score }) : undefined;
     return { replicaId, alive, rank: undefined, mark, shift: 0, moved: false };
   }
   const shift = trueRank === undefined ? 0 : place.rank - trueRank;
@@ -141,12 +158,12 @@ function cellOf(
 export function classifyMissingItem(
   answer: ReplicaAnswer,
   id: string,
-  { isLost, k, score }: { readonly isLost: boolean; readonly k: number; readonly score: number | undefined },
-): "missing" | "unsearchable" | "displaced" | "skipped" | "unconfirmed" | "lost" {
+  { loss, k, score }: { readonly loss: LossMark | undefined; readonly k: number; readonly score: number | undefined },
+): "missing" | "unsearchable" | "displaced" | "skipped" | "unconfirmed" | LossMark {
   if (answer.unconfirmed?.includes(id) === true) return "unconfirmed";
   if (isMissedByIndex(answer, id, k, score)) return "skipped";
   if (answer.unanswered?.includes(id) === true) return "displaced";
-  if (isLost) return "lost";
+  if (loss !== undefined) return loss;
   return answer.unsearchable?.includes(id) === true ? "unsearchable" : "missing";
 }
 
@@ -242,6 +259,7 @@ function countFaults(rows: readonly SearchRow[], slot: number): SearchFaults {
     outdated: count("outdated"),
     ghost: count("ghost"),
     unconfirmed: count("unconfirmed"),
+    atRisk: count("atRisk"),
     lost: count("lost"),
     moved: cells.filter(({ moved }) => moved).length,
   };
@@ -319,6 +337,7 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["skipped", "missed by the search", "missed by the search"],
   ["outdated", "stale", "stale"],
   ["ghost", "deleted", "deleted"],
+  ["atRisk", "at risk", "at risk"],
   ["lost", "lost", "lost"],
   ["unconfirmed", "unacknowledged", "unacknowledged"],
   ["moved", "moved", "moved"],

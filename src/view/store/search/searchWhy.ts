@@ -3,7 +3,7 @@ import type { WhyQuestion } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { compareVersions, type Version } from "../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../model/protocol/search/searchComparison.ts";
-import type { SearchCell } from "./searchTable.ts";
+import { isLossMark, type SearchCell } from "./searchTable.ts";
 
 function findLossQuestion(feed: readonly ClusterEvent[], id: string, version: Version): WhyQuestion | undefined {
   const loss = feed.findLast(
@@ -20,7 +20,13 @@ export function findWhyQuestion(
   feed: readonly ClusterEvent[],
 ): WhyQuestion | undefined {
   const version = standing.find((known) => known.id === id)?.version;
-  if (mark === "lost") return version === undefined ? undefined : findLossQuestion(feed, id, version);
+  // A write that some disk still has is not in the feed as lost yet.
+  if (isLossMark(mark))
+    return (
+      version &&
+      (findLossQuestion(feed, id, version) ??
+        (mark === "atRisk" ? { kind: "unapplied", at, replicaId, version, id } : undefined))
+    );
   if (mark === "unsearchable")
     return version && { kind: "unapplied", at, replicaId, version, id, isUnsearchable: true };
   const isBehind = mark === "missing" || mark === "outdated" || mark === "ghost";

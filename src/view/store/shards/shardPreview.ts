@@ -1,4 +1,5 @@
 /** Predicts the merged answer that a client would get now. Each shard answers as an unsharded cluster would. */
+
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import type { ReplicaFrame } from "../../../model/protocol/frame.ts";
 import type { JudgedNeighbour } from "../../../model/protocol/search/searchComparison.ts";
@@ -10,6 +11,7 @@ import { isConnected } from "../clusterSelectors.ts";
 import { getAnswerViaReplica } from "../search/clientResults.ts";
 import { type MarkedResult, markResults } from "../search/markedResults.ts";
 import { predictRead, type ReadPrediction } from "../search/readPrediction.ts";
+import { isLossMark } from "../search/searchTable.ts";
 
 /** A machine that the client cannot use. */
 export interface MachineFault {
@@ -98,7 +100,7 @@ function explainAbsence(answer: ShardAnswer | undefined, id: string): MissedNeig
   if (answer?.part === undefined) return "notAsked";
   if (answer.part.outcome !== "answered") return answer.part.outcome;
   const mark = answer.marked.find(({ item, isShown }) => item.id === id && !isShown)?.mark;
-  if (mark === "lost" || mark === "missing") return "missing";
+  if (isLossMark(mark) || mark === "missing") return "missing";
   return mark === "unsearchable" || mark === "skipped" ? mark : undefined;
 }
 
@@ -122,7 +124,7 @@ export function buildShardPreview(compared: ShardedComparison): ShardPreview {
       const why = found.some((one) => one.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
-    lostIds: answers.flatMap(({ marked }) => marked.filter(({ mark }) => mark === "lost").map(({ item }) => item.id)),
+    lostIds: answers.flatMap(({ marked }) => marked.filter(({ mark }) => isLossMark(mark)).map(({ item }) => item.id)),
     truth: best.map(({ id, shard }) => ({ id, shard })),
     items: { returned: found.map(({ item }) => item), best },
   };

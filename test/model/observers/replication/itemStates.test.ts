@@ -12,6 +12,7 @@ import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { ItemLedger } from "../../../../src/model/observers/replication/itemStates.ts";
 import { mirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
 import { recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
+import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Item, type Version } from "../../../../src/model/protocol/item.ts";
 import {
@@ -112,7 +113,14 @@ function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaIt
     return truth?.item === undefined ? "absent" : "unconfirmedDelete";
   if (onItsWay) return "onItsWay";
   if (truth?.item === undefined) return "absent";
-  return truth.write?.lost === true ? "lost" : "missing";
+  return countsAsLost(run, id) ? "lost" : "missing";
+}
+
+/** As the page's counters do: gone or doomed, and no longer only at risk. */
+function countsAsLost({ state }: InlineRun, id: string): boolean {
+  const write = monitorOf(state).truth.truth.get(id)?.write;
+  const { doomed, pending } = computeLosses(state, monitorOf(state));
+  return write !== undefined && (write.lost || doomed.has(write)) && !pending.includes(write);
 }
 
 function countIn({ standings }: ReplicaHoldings, name: ReplicaItemState): number {
@@ -122,8 +130,8 @@ function countIn({ standings }: ReplicaHoldings, name: ReplicaItemState): number
 function referenceTruth(run: InlineRun, id: string): AcknowledgedItemState {
   const truth = monitorOf(run.state).truth.truth.get(id);
   if (truth === undefined) return "unknown";
-  if (truth.item === undefined) return truth.write?.lost === true ? "deleteLost" : "deleted";
-  return truth.write?.lost === true ? "lost" : "true";
+  if (truth.item === undefined) return countsAsLost(run, id) ? "deleteLost" : "deleted";
+  return countsAsLost(run, id) ? "lost" : "true";
 }
 
 function expectRight(run: InlineRun, { truth, replicas }: Holdings, reader: Reader, seen: Set<ReplicaItemState>): void {
@@ -277,7 +285,14 @@ describe("the items of a sharded cluster", () => {
     const ledger = new ItemLedger(1);
     const look = (known: HoldingsCursor) => {
       const truths = run.shards.map(({ state }) => monitorOf(state).truth);
-      return { truths, found: ledger.storeItems(seconds(1), truths, known) };
+      return {
+        truths,
+        found: ledger.storeItems(
+          seconds(1),
+          run.shards.map(({ state }) => state),
+          known,
+        ),
+      };
     };
     run.runUntil(seconds(1));
     const { truths, found } = look(INITIAL_HOLDINGS_CURSOR);

@@ -1,4 +1,5 @@
 // Checks the preview's results and notes against the replicas' actual data and the ground truth.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import {
@@ -16,6 +17,7 @@ import { queryReplica } from "../../../../src/host/replicaRunner.ts";
 import { compareSearch, type SearchableRun } from "../../../../src/host/searchComparison.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
+import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
 import { compareVersions, type Item } from "../../../../src/model/protocol/item.ts";
@@ -66,7 +68,9 @@ function faultOf(
   const held = storeOf(run, server).get(item.id);
   const isCurrent = held !== undefined && saved !== undefined && compareVersions(held.version, saved.version) === 0;
   const isOlder = saved !== undefined && (held === undefined || compareVersions(held.version, saved.version) < 0);
-  const isLost = saved?.write?.lost === true;
+  const { doomed, pending } = computeLosses(run.state, monitorOf(run.state));
+  const isAtRisk = saved?.write !== undefined && pending.includes(saved.write);
+  const isLost = saved?.write !== undefined && (saved.write.lost || doomed.has(saved.write));
   const words = getProductNote(product)?.words ?? "";
   const holds = (() => {
     if (words === "") return isShown && isCurrent && saved.item !== undefined;
@@ -78,19 +82,21 @@ function faultOf(
       case "missing: stale version here":
         return !isShown && held !== undefined && isOlder && !isLost && best.includes(item.id);
       case "lost":
-        return !isShown && isLost && best.includes(item.id);
+        return !isShown && isLost && !isAtRisk && best.includes(item.id);
+      case "its latest write is at risk":
+        return isAtRisk && !isCurrent;
       case "displaced":
         return !isShown && isCurrent && best.includes(item.id);
       case "was deleted":
         return isShown && saved?.item === undefined && isOlder;
       case "its deletion was lost":
-        return isShown && saved?.item === undefined && isLost;
+        return isShown && saved?.item === undefined && isLost && !isAtRisk;
       case "renamed to":
       case "stale description":
       case "stale":
         return isShown && isOlder && !isLost && saved?.item?.payload === now;
       case "its latest update was lost":
-        return isShown && isLost && saved?.item !== undefined;
+        return isShown && isLost && !isAtRisk && saved?.item !== undefined;
       case "hidden by a newer write":
       case "not acknowledged yet":
         return true;

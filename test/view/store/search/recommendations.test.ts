@@ -151,6 +151,7 @@ describe("the recommendation list", () => {
       ghost: "ghost",
       unsearchable: "unsearchable",
       unconfirmed: "unconfirmed",
+      atRisk: "atRisk",
       newerLost: "lost",
       deleteLost: "lost",
     };
@@ -174,6 +175,7 @@ describe("the recommendation list", () => {
       displaced: [],
       skipped: [],
       unconfirmed: [],
+      atRisk: [],
       lost: [],
     });
     const right = windowOf(asked(shelf, shelf));

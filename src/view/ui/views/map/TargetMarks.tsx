@@ -4,6 +4,7 @@ import { group } from "d3";
 import type { ReactNode } from "react";
 import { formatList } from "../../../../base/formatText.ts";
 import type { MarkedItem, ReplicaSearch } from "../../../store/search/searchPair.ts";
+import { isLossMark } from "../../../store/search/searchTable.ts";
 import { MARK_NAMES } from "../parts/search/SearchLegend.tsx";
 
 const DISC = "M-1 0A1 1 0 1 0 1 0A1 1 0 1 0-1 0Z";
@@ -34,7 +35,7 @@ export function describeItemMark({ isReturned, mark }: MarkedItem): string {
   if (mark === undefined || (isReturned && mark === "unconfirmed")) return "returned";
   if (isReturned && mark === "unsearchable") return "result that awaits a refresh";
   if (mark === "unconfirmed") return "changed by an unacknowledged write";
-  return isReturned && mark !== "lost" ? `${MARK_NAMES[mark]} result` : MARK_NAMES[mark];
+  return isReturned && !isLossMark(mark) ? `${MARK_NAMES[mark]} result` : MARK_NAMES[mark];
 }
 
 interface MarkProps {

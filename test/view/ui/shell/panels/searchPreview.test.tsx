@@ -8,7 +8,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { setQuery } from "../../../../../src/view/controllers/search.ts";
+import { openResult, setQuery } from "../../../../../src/view/controllers/search.ts";
 import { createTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
@@ -30,6 +30,7 @@ import {
 import { mockDesktopViewport } from "../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import { openPausedSession } from "../../../../support/runRoundTrip.ts";
+import { getVerdict } from "../../../../support/toolbar.ts";
 
 beforeEach(mockDesktopViewport);
 
@@ -162,6 +163,14 @@ describe("the search preview", () => {
     expect(getSourceLine()).toHaveTextContent("Preview: client c1 would get this from r1, which merges 2 answers.");
   });
 
+  it("turns the verdict amber while it shows wrong results, unless a lesson hides the marks", async () => {
+    const { store } = await opened();
+    expect(getVerdict()).toHaveTextContent("wrong results on r2, nothing lost");
+    expect(getVerdict()).toHaveAttribute("data-state", "failed");
+    act(() => store.setState({ search: { page: "results", lesson: { hidesMarks: true } } }));
+    expect(getVerdict()).toHaveAttribute("data-state", "intact");
+  });
+
   it("shows a sent search with its time and without tabs", async () => {
     const run = await openRun({ leader: "r1" }, { at: "1s", do: "search", client: "c2", text: "warm jacket" });
     const { searches } = await run.pull();
@@ -200,6 +209,15 @@ describe("the search preview", () => {
     const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
     act(() => store.setState({ panel: "search", sheetOpen: true, query: usual }));
     expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
+    const item = present(comparison.truth[0], "the order").item;
+    act(() => store.setState({ search: { page: "options" } }));
+    expect(await getPanel().findByRole("list", { name: "Differences" })).toHaveTextContent("r2: 1 at risk");
+    expect(getPanel().queryByText(/lost|permanent/)).toBeNull();
+    act(() => openResult({ store }, item));
+    expect(
+      await getPanel().findByText("The latest write of this item was acknowledged, but is at risk."),
+    ).toBeVisible();
+    expect(getPanel().queryByText(/lost/)).toBeNull();
     act(() => store.setState({ search }));
     await waitFor(() => expect(getPanel().getByText("at risk")).toBeVisible());
     await run.seek(seconds(9));

@@ -13,6 +13,7 @@ import {
   buildSearchTable,
   describeHiddenRows,
   isAnswerWrong,
+  isLossMark,
   rowHasDifference,
   type SearchCell,
   type SearchColumn,
@@ -118,7 +119,7 @@ interface RowProps {
 
 function Row({ row, isStacked, comparison }: RowProps) {
   const pointing = useItemHighlight(row.item.id);
-  const feed = useView((state) => (row.cells.some(({ mark }) => mark === "lost") ? state.feed : NO_FEED));
+  const feed = useView((state) => (row.cells.some(({ mark }) => isLossMark(mark)) ? state.feed : NO_FEED));
   const cells = row.cells.map((cell) => (
     <Cell
       key={cell.replicaId}

@@ -8,7 +8,6 @@ import { type AnswerVerdict, judgeAnswer } from "../../../../narration/search/se
 import { markResults } from "../../../../store/search/markedResults.ts";
 import { moveFocus } from "../../../shared/controls/moveFocus.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
-import { useIsAtRisk } from "./useIsAtRisk.ts";
 
 const TABS_PER_ROW = 5;
 /** More replicas than this are offered in a list. */
@@ -33,7 +32,6 @@ function Verdict({ words, tone }: AnswerVerdict): ReactNode {
 }
 
 export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, onChoose }: ReplicaTabsProps): ReactNode {
-  const isAtRisk = useIsAtRisk();
   const answers = useMemo(
     () => comparison.answers.map((answer) => ({ ...answer, ...markResults(comparison, answer) })),
     [comparison],
@@ -41,7 +39,7 @@ export function ReplicaTabs({ comparison, chosen, hidesMarks, panelId, judge, on
   const tabs = answers.map(({ replicaId, alive, products }) => ({
     replicaId,
     name: shownName(replicaId),
-    verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products, isAtRisk)) : DOWN,
+    verdict: hidesMarks ? undefined : alive ? (judge?.(replicaId) ?? judgeAnswer(products)) : DOWN,
   }));
   if (tabs.length > MAX_TABS) {
     const choices = tabs.map(({ name, verdict }) => ({

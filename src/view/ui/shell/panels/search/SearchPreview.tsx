@@ -20,15 +20,13 @@ import { AwaitedWrite } from "./AwaitedWrite.tsx";
 import { MAX_TABS, ReplicaTabs } from "./ReplicaTabs.tsx";
 import { NoResults, ResultRow, SourceLine } from "./ResultRow.tsx";
 import { ResultsAnnouncer } from "./ResultsAnnouncer.tsx";
-import { useIsAtRisk } from "./useIsAtRisk.ts";
 
 interface ProductProps {
   readonly product: MarkedResult;
   readonly hidesMarks: boolean;
-  readonly isAtRisk: boolean;
 }
 
-function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
+function Product({ product, hidesMarks }: ProductProps): ReactNode {
   const { store } = useServices();
   const { item, now, isShown, mark, awaited, score, trueScore = score } = product;
   const hasOldVector = formatSimilarity(trueScore) !== formatSimilarity(score);
@@ -51,9 +49,9 @@ function Product({ product, hidesMarks, isAtRisk }: ProductProps): ReactNode {
       <ResultRow {...row} isWrong value={hasOldVector && !isTaught && "old vector"} note={prices} onPress={open} />
     );
   }
-  const note = mark === "lost" && isAtRisk ? { words: "its latest write is at risk" } : getProductNote(product);
+  const note = getProductNote(product);
   const isWrong = mark !== undefined && mark !== "unconfirmed";
-  const style = !isWrong ? "quiet" : mark === "lost" && !isAtRisk ? "lost strong" : "flagged";
+  const style = !isWrong ? "quiet" : mark === "lost" ? "lost strong" : "flagged";
   const correction = hasOldVector && isWrong ? `now ${formatSimilarity(trueScore)}` : "";
   const words = note && (
     <>
@@ -88,7 +86,6 @@ interface ProductsProps {
 }
 
 function Products({ preview: { answer, replicaId, isReplicaChosen }, reason, hidesMarks }: ProductsProps): ReactNode {
-  const isAtRisk = useIsAtRisk();
   if (answer === undefined)
     return (
       <NoResults>{isReplicaChosen && replicaId !== undefined ? `${shownName(replicaId)} is down.` : reason}</NoResults>
@@ -99,7 +96,7 @@ function Products({ preview: { answer, replicaId, isReplicaChosen }, reason, hid
     <ol className="results column" aria-label="Results">
       {hidesMarks ? null : <MissingLessonProduct products={products} />}
       {products.map((product) => (
-        <Product key={product.item.id} product={product} hidesMarks={hidesMarks} isAtRisk={isAtRisk(product.item.id)} />
+        <Product key={product.item.id} product={product} hidesMarks={hidesMarks} />
       ))}
     </ol>
   );

@@ -3,8 +3,8 @@
  * permanent.
  */
 import "./searchLegend.css";
-import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, X } from "lucide-react";
-import type { SearchMark } from "../../../../store/search/searchTable.ts";
+import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, TriangleAlert, X } from "lucide-react";
+import { isLossMark, type SearchMark } from "../../../../store/search/searchTable.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 
 export const MARK_NAMES: Record<SearchMark, string> = {
@@ -15,6 +15,7 @@ export const MARK_NAMES: Record<SearchMark, string> = {
   outdated: "stale",
   ghost: "deleted",
   unconfirmed: "unacknowledged",
+  atRisk: "at risk",
   lost: "lost",
 };
 
@@ -26,6 +27,7 @@ const explanations: Record<SearchMark, string> = {
   outdated: "an older version",
   ghost: "deleted, but still returned",
   unconfirmed: "changed on this replica by a write that is not acknowledged",
+  atRisk: "acknowledged, but the replicas that have the write are due to roll it back",
   lost: "acknowledged, then permanently lost",
 };
 
@@ -35,9 +37,10 @@ export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly te
     <span
       className={`search-mark fine round ${mark === "outdated" ? "flagged" : "marked"}`}
       data-mark={mark}
-      data-absent={mark === "missing" || mark === "lost" ? "" : undefined}
+      data-absent={mark === "missing" || isLossMark(mark) ? "" : undefined}
     >
       {mark === "lost" && text === "" ? <X size={13} strokeWidth={3} aria-hidden="true" /> : null}
+      {mark === "atRisk" && text === "" ? <TriangleAlert size={12} strokeWidth={2.5} aria-hidden="true" /> : null}
       {mark === "unsearchable" ? <Hourglass size={11} strokeWidth={2.5} aria-hidden="true" /> : null}
       {mark === "ghost" ? <s>{text}</s> : text}
     </span>
@@ -78,6 +81,8 @@ function explainMarks(marks: readonly SearchMark[], isReembedding: boolean): rea
 
 function describeRecovery(marks: readonly SearchMark[]): readonly string[] {
   const heals = marks.some((mark) => mark === "missing" || mark === "outdated" || mark === "ghost");
+  if (marks.includes("atRisk"))
+    return ["Catching up does not bring a write at risk, because it is due to be rolled back."];
   if (marks.includes("lost"))
     return [heals ? "Amber problems are temporary. Red ones are permanent." : "Red problems are permanent."];
   return heals ? ["Amber problems clear once the replica catches up."] : [];

@@ -5,7 +5,6 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
-import { monitorOf } from "../../../../../../src/model/observers/monitor.ts";
 import { ItemLedger } from "../../../../../../src/model/observers/replication/itemStates.ts";
 import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/config.ts";
 import {
@@ -447,8 +446,8 @@ describe("a sharded cluster", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1, { by: "nearness", nprobe: 1 }), tinyDataset);
     run.runUntil(seconds(2));
     const { user, session, store, emit } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
-    const truths = run.shards.map(({ state }) => monitorOf(state).truth);
-    session.storeItemsNow = new ItemLedger(1).storeItems(seconds(2), truths, INITIAL_HOLDINGS_CURSOR);
+    const states = run.shards.map(({ state }) => state);
+    session.storeItemsNow = new ItemLedger(1).storeItems(seconds(2), states, INITIAL_HOLDINGS_CURSOR);
     await grid();
     await user.keyboard("v");
     const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
@@ -473,8 +472,8 @@ describe("a sharded cluster", () => {
   it("marks lost items on the map", async () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1), tinyDataset);
     const { services, session } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
-    const truths = run.shards.map(({ state }) => monitorOf(state).truth);
-    const items = new ItemLedger(1).storeItems(seconds(0), truths, INITIAL_HOLDINGS_CURSOR);
+    const states = run.shards.map(({ state }) => state);
+    const items = new ItemLedger(1).storeItems(seconds(0), states, INITIAL_HOLDINGS_CURSOR);
     items.truth[0] = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
     session.storeItemsNow = items;
     act(() => services.store.getState().showPicture("map"));

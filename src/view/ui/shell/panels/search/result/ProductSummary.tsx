@@ -9,6 +9,7 @@ const standingText: Readonly<Record<ProductStatus, string>> = {
   known: "",
   deleted: "This item was deleted.",
   unconfirmed: "No write of this item has been acknowledged yet.",
+  atRisk: "The latest write of this item was acknowledged, but is at risk.",
   lost: "The latest write of this item was acknowledged, then permanently lost.",
   deleteLost: "This item’s deletion was acknowledged, then permanently lost.",
   nowhere: "No replica finds this item any more. It was deleted or changed.",

@@ -22,6 +22,7 @@ const markText: Readonly<Record<RecommendationMark, string>> = {
   ghost: "deleted",
   unsearchable: "changed since the last refresh",
   unconfirmed: "unacknowledged",
+  atRisk: "its latest write is at risk",
   newerLost: "its newer version was lost",
   deleteLost: "deleted, but the delete was lost",
 };
@@ -65,10 +66,11 @@ const gapText = {
   displaced: "displaced",
   skipped: "missed by the search",
   unconfirmed: "removed by an unacknowledged write",
+  atRisk: "at risk",
   lost: "permanently lost",
 } as const;
 
-const GAPS = ["missing", "unsearchable", "displaced", "skipped", "unconfirmed", "lost"] as const;
+const GAPS = ["missing", "unsearchable", "displaced", "skipped", "unconfirmed", "atRisk", "lost"] as const;
 
 /** The place of a product that should be recommended but is not, with the reason. */
 function MissingCard({ item, fault }: { readonly item: Item; readonly fault: keyof typeof gapText }) {

@@ -1,0 +1,32 @@
+// The toolbar's verdict is not green once clients have received wrong search results.
+import { act } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { present } from "../../../../../src/base/assert.ts";
+import { createAnswerCounts } from "../../../../../src/model/observers/search/answerCounts.ts";
+import { renderApp } from "../../../../support/renderApp.tsx";
+import {
+  captureShardedFrame,
+  createMonitoredShardedRun,
+  shardedTestConfig,
+} from "../../../../support/shardedClusters.ts";
+import { tinyDataset } from "../../../../support/tinyDataset.ts";
+import { getVerdict } from "../../../../support/toolbar.ts";
+
+it("counts the wrong and the partial results of a sharded cluster", async () => {
+  const frame = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
+  const { emit } = await renderApp({ frame, shows: "plain" });
+  expect(getVerdict()).toHaveAttribute("data-state", "intact");
+  await emit({
+    ...frame,
+    sharded: { ...present(frame.sharded, "shards"), served: { right: 9, wrong: 2, partial: 1, none: 0 } },
+  });
+  expect(getVerdict()).toHaveTextContent("3 wrong results, nothing lost");
+  expect(getVerdict()).toHaveAttribute("data-state", "failed");
+});
+
+it("counts the misses of an approximate index without a warning", async () => {
+  const { store } = await renderApp();
+  act(() => store.setState({ customers: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
+  expect(getVerdict()).toHaveTextContent("4 inexact results, nothing lost");
+  expect(getVerdict()).toHaveAttribute("data-state", "counted");
+});
