@@ -13,7 +13,7 @@ import { paintScaleLabel } from "./scaleLabel.ts";
 const DOT = 1.5;
 const RING = 3;
 
-const LATENCY_RANGE = `${toMillis(MIN_LATENCY)} ms–${toSeconds(MAX_LATENCY)} s, log`;
+const LATENCY_RANGE = `${toMillis(MIN_LATENCY)} ms–${toSeconds(MAX_LATENCY)} s, log scale`;
 
 /** The vertical position in CSS pixels for a latency in microseconds. */
 function heightOf(row: AxisRow, latency: number): number {

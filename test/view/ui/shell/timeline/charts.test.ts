@@ -69,7 +69,7 @@ it("names the range of the recall, latency and availability lanes", () => {
   const readRow = ({ top, height } = { top: 0, height: 0 }) =>
     written.filter(([, y]) => y > top && y < top + height).map(([text]) => text);
   expect(readRow(picture.rows.recall)).toEqual([expect.stringMatching(/^(0|50|75|90)–100%$/)]);
-  expect(readRow(picture.rows.writes)).toEqual(["1 ms–2 s, log"]);
-  expect(readRow(picture.rows.quantiles)).toEqual(["1 ms–2 s, log"]);
+  expect(readRow(picture.rows.writes)).toEqual(["1 ms–2 s, log scale"]);
+  expect(readRow(picture.rows.quantiles)).toEqual(["1 ms–2 s, log scale"]);
   expect(readRow(picture.rows.availability)).toEqual(["0–100%"]);
 });
