@@ -157,6 +157,7 @@ const clusterByEra: Readonly<Record<Era, Partial<ClusterConfig>>> = {
     rollingRestart: undefined,
     restartQuorum: undefined,
     wipedLeader: undefined,
+    siblingLookup: undefined,
   },
   now: {},
 };

@@ -45,7 +45,7 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
   const usual = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
   const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
   const { recovery = "waitForLeader", rollingRestart = "unchecked" } = config;
-  const { restartQuorum = "countOnly", wipedLeader = "stalls" } = config;
+  const { restartQuorum = "countOnly", wipedLeader = "stalls", siblingLookup = "newerOnly" } = config;
   return {
     ...omitDefaults(clusterForm.write({ ...config, visitTime }), usual),
     quorumCheck,
@@ -54,6 +54,7 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
     rollingRestart,
     restartQuorum,
     wipedLeader,
+    siblingLookup,
   };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { after, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import type { ClusterConfig } from "../protocol/config/config.ts";
 import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Item, Version, WriteOperation } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, HINT_AFTER, type StoredVersion } from "../protocol/leaderless/leaderless.ts";
@@ -36,6 +37,15 @@ function mayHaveBeenWritten({ state: { heard, life }, at }: StepContext, { reque
   return false;
 }
 
+/**
+ * A write replaces only the siblings that its coordinator has read, and the coordinator may lack some that are older
+ * than its own version. With `excludeAfter` it asks for all under every rule, which released run hashes depend on.
+ */
+function asksForAllVersions(config: ClusterConfig): boolean {
+  if (config.metadata?.excludeAfter !== undefined) return true;
+  return config.siblingLookup === "all" && leaderlessConfigOf(config).conflictRule !== "lastWrite";
+}
+
 /** Handles a client's write: stores it, or first asks the other replicas for their versions of the item. */
 export function coordinateWrite(context: StepContext, client: Address, request: WriteRequest): void {
   const { state, at } = context;
@@ -60,15 +70,14 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
     return;
   }
   state.open.set(operation, asking);
-  // A replica that was excluded may lack concurrent versions that are older than its own, so it asks for all.
-  const newest = state.config.metadata?.excludeAfter === undefined ? own.at(-1)?.version : undefined;
+  const newest = asksForAllVersions(state.config) ? undefined : own.at(-1)?.version;
   const known = [[write.id, newest]] as const;
   for (const other of otherReplicas(state, asking.asked))
     send(context, other, { kind: "askVersions", operation, known });
   handleReadBeforeWriteReply(context, asking, state.id, []);
 }
 
-/** Handles a reply to the read that precedes a write: the newer versions on the replica `from`. */
+/** Handles a reply to the read that precedes a write: the requested versions on the replica `from`. */
 export function handleReadBeforeWriteReply(
   context: StepContext,
   asking: ReadBeforeWrite,

@@ -15,6 +15,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     rollingRestart = "safe",
     restartQuorum = "complete",
     wipedLeader = "rejoins",
+    siblingLookup = "all",
     predecessorTimeout,
     fetchGrace,
     metadata,
@@ -35,6 +36,7 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
     restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
     wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
+    siblingLookup: siblingLookup === "newerOnly" ? undefined : siblingLookup,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }

@@ -174,6 +174,8 @@ export const clusterShape = {
   restartQuorum: z.optional(oneOf(["complete", "countOnly"])),
   /** Whether a replica that was elected with an empty disk can follow a later leader. */
   wipedLeader: z.optional(oneOf(["rejoins", "stalls"])),
+  /** Whether the read before a leaderless write finds every sibling, or only those newer than the coordinator's. */
+  siblingLookup: z.optional(oneOf(["all", "newerOnly"])),
   ...membershipShape,
   leader: renamedField(
     "initialLeader",

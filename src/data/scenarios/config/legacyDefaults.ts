@@ -10,14 +10,18 @@ import type { ScenarioFile, WorkloadFile } from "../schema.ts";
 import type { ShardsFile } from "../shards/shardsSchema.ts";
 import { workloadRates } from "./defaults.ts";
 
-/** Which defaults omitted options take: all legacy values ("before"), model 7's defaults, or the current defaults. */
-export type DefaultsEra = "before" | "model7" | "now";
+/** Which defaults omitted options take: all legacy values ("before"), an earlier model's, or the current ones. */
+export type DefaultsEra = "before" | "model7" | "model10" | "now";
+
+/** The legacy values of the options that are newer than model 10. */
+const MODEL_10_CLUSTER = { siblingLookup: "newerOnly" } as const satisfies ScenarioFile["cluster"];
 
 /** The legacy values of the options that are newer than model 7. */
 const MODEL_7_WORKLOAD = { onLateReply: "stopAvoiding" } as const satisfies WorkloadFile;
 const MODEL_7_CLUSTER = {
   restartQuorum: "countOnly",
   wipedLeader: "stalls",
+  ...MODEL_10_CLUSTER,
 } as const satisfies ScenarioFile["cluster"];
 
 /** For each option, the value that reproduces the behaviour from before it existed. */
@@ -56,9 +60,10 @@ export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly H
 
 /** A link that a script has built may omit any option, and relies on the defaults of the model that it names. */
 export function eraOfModel(model: number): DefaultsEra {
+  if (model < 7) return "before";
   if (model === 7) return "model7";
-  // Models 8 to 11 have the same defaults.
-  return model < 7 ? "before" : "now";
+  // Models 8 to 10 have the same defaults.
+  return model <= 10 ? "model10" : "now";
 }
 
 /** Only the app writes `inclusive`. A file without it is handwritten and gets the current defaults. */
@@ -111,6 +116,7 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
       ? file
       : { ...file, actions: defaultToProcessCrashes(actions) };
   }
+  if (era === "model10") return { ...applyEraDefaults(file, "now"), cluster: { ...MODEL_10_CLUSTER, ...file.cluster } };
   if (era === "model7") {
     return {
       ...applyEraDefaults(file, "now"),

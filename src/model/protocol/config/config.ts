@@ -173,6 +173,11 @@ export interface ClusterConfig extends QueueOptions {
    * for the same snapshot for ever.
    */
   readonly wipedLeader?: "rejoins" | undefined;
+  /**
+   * "all": under a conflict rule that keeps siblings, the read before a write asks for every version. Undefined
+   * (legacy): it asks only for versions newer than the coordinator's, so a write or a delete can leave an older sibling.
+   */
+  readonly siblingLookup?: "all" | undefined;
   /** How membership changes are made; undefined means "single". */
   readonly membershipChange?: MembershipChange | undefined;
   /** When a new configuration takes effect; defaults to "written". */
@@ -379,6 +384,7 @@ export const DEFAULT_CLUSTER: ClusterConfig = {
   rollingRestart: "safe",
   restartQuorum: "complete",
   wipedLeader: "rejoins",
+  siblingLookup: "all",
   initialLeader: undefined,
   regions: [],
 };

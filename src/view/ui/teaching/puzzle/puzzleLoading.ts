@@ -52,6 +52,7 @@ function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): str
     rollingRestart: undefined,
     restartQuorum: undefined,
     wipedLeader: undefined,
+    siblingLookup: undefined,
   };
   const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   const shards = config.shards && { ...config.shards, onJoin: undefined };

@@ -72,6 +72,7 @@ it("recognises a built-in puzzle that an earlier release saved, but not one with
     rollingRestart: undefined,
     restartQuorum: undefined,
     wipedLeader: undefined,
+    siblingLookup: undefined,
   };
   const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   expect(addressWith({ cluster, workload })).toBe(buildPuzzleLink(own));
