@@ -1,4 +1,4 @@
-// Every relative link in a Markdown file, and every page of the manual that the source names, must exist.
+// Every relative link in a Markdown file, and every page of the manual or of its evidence that a file names, must exist.
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { listAnchors, listLinkTargets, listRepositoryFiles, readRepositoryFile } from "./markdown.ts";
@@ -32,7 +32,11 @@ function findMissingPages(repository: Repository): readonly string[] {
   return repository.files
     .filter((file) => /\.(tsx?|c?js|css|html|md|ya?ml)$/.test(file) && !file.startsWith("test/docs/"))
     .flatMap((file) =>
-      [...repository.read(file).matchAll(/(?<=(?:^|[^\w/.-])(?:\.\.?\/)*)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)]
+      [
+        ...repository
+          .read(file)
+          .matchAll(/(?<=(?:^|[^\w/.-])(?:\.\.?\/)*)((?:docs|test\/real\/results)\/[\w/-]+\.md)(?:#([\w-]+))?/g),
+      ]
         .filter(([, path = "", anchor]) => !exists(repository, path, anchor))
         .map(([mention]) => `${file}: ${mention}`),
     );

@@ -24,8 +24,9 @@ const OWN_REGION: Partial<ClusterConfig> = {
   leaderless: { ...DEFAULT_LEADERLESS, quorumOf: "region" },
 };
 
-/** The index page gives this advice once for all databases that have no setting for regions. */
-const MANUAL_PLACEMENT = "Place the replicas";
+/** The index page explains once what a missing row means. */
+const OMITTED_ANSWER =
+  /^Place the replicas|was found in its documentation\.$|^No equivalent\. One [\w ]+ answers[\w ]*\.$/;
 
 const policies: readonly ReadPolicy[] = ["any", "session", "monotonic", "bounded", "leader", "linearizable"];
 
@@ -53,11 +54,9 @@ function buildRows(database: Database): readonly (readonly string[])[] {
     ["reads: quorum, R = 3", reads({ readPolicy: "quorum", readQuorum: 3 })],
     ["local region, W = 2", writes({ ...OWN_REGION, writeQuorum: 2 })],
     ["local region, R = 2", reads({ ...OWN_REGION, readQuorum: 2 })],
-    ...(regions === undefined || regions.text.startsWith(MANUAL_PLACEMENT)
-      ? []
-      : [["regions of 3 and 2", formatSetting(regions)] as const]),
+    ...(regions === undefined ? [] : [["regions of 3 and 2", formatSetting(regions)] as const]),
   ];
-  const answers = [...new Set(all.map(([, words]) => words))];
+  const answers = [...new Set(all.map(([, words]) => words))].filter((words) => !OMITTED_ANSWER.test(words));
   return answers.map((answer) => {
     const names = all.filter(([, words]) => words === answer).map(([name]) => name);
     return [names.join("; "), answer];
@@ -81,7 +80,7 @@ export function renderEquivalents(database: Database): string {
   const { name, version, sources } = database;
   return [
     "## Equivalent settings",
-    `The table makes [these assumptions](README.md#equivalent-settings), and applies to version ${version}.`,
+    `The table makes [these assumptions](README.md#equivalent-settings), and applies to these versions: ${version}.`,
     formatTable(["In Replicascope", `In ${name}`], removeRepeatedNotes(buildRows(database))),
     "## Sources",
     `${sources.map(({ title, url }) => `[${title}](${url})`).join(", ")}.`,

@@ -1,6 +1,5 @@
 // Renders the part of a database's page that describes its presets.
 
-import { groupBy } from "../../src/base/groupBy.ts";
 import { toSeconds } from "../../src/base/units.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type Preset, presetLabel } from "../../src/data/databases/presets.ts";
@@ -46,21 +45,24 @@ function renderCaveats({ settings: { groups }, traps }: Database): readonly stri
   return lines.length === 0 ? [] : [formatTable(["If you change", "Caveat"], lines)];
 }
 
-function renderSettings(database: Database): readonly string[] {
-  const { groups, notSimulated, section } = database.settings;
-  const rows = listRows(...groups);
-  const refused = [
-    ...Object.entries(notSimulated).map(([key, why]) => {
-      const fixed = findFixed(database.settings, key);
-      const accepted = fixed?.valueIn
-        ? `the simulated value is accepted, which is \`${fixed.value}\` in the preset`
-        : `\`${fixed?.value}\` is accepted`;
-      return [formatName(key, fixed?.prefix), fixed ? `${why} Only ${accepted}.` : why];
+/** Names the settings only, because the error for each of them says what it would change. */
+function renderNotSimulated({ settings }: Database): string {
+  const names = [
+    ...Object.keys(settings.notSimulated).map((key) => {
+      const fixed = findFixed(settings, key);
+      const name = formatName(key, fixed?.prefix);
+      return fixed ? `${name} other than ${fixed.valueIn ? "the simulated value" : `\`${fixed.value}\``}` : name;
     }),
-    ...rows.flatMap((row) =>
-      Object.entries(row.notSimulated ?? {}).map(([value, why]) => [formatName(`${row.name}=${value}`), why]),
+    ...listRows(...settings.groups).flatMap((row) =>
+      Object.keys(row.notSimulated ?? {}).map((value) => formatName(`${row.name}=${value}`)),
     ),
   ];
+  return `These settings are [not simulated](README.md#the-databases-own-settings): ${names.join(", ")}.`;
+}
+
+function renderSettings(database: Database): readonly string[] {
+  const { groups, section } = database.settings;
+  const rows = listRows(...groups);
   return [
     formatTable(
       ["Setting", "Meaning", "Values", "Database’s default", "Sets"],
@@ -76,10 +78,7 @@ function renderSettings(database: Database): readonly string[] {
     ...(section === undefined ? [] : [`A name can also start with \`${section}\`.`]),
     formatList(groups.flatMap(({ label, note }) => (note === undefined ? [] : `${label}: ${note}`))),
     ...renderCaveats(database),
-    formatTable(
-      ["Not simulated", "What it would change"],
-      groupBy(refused, ([, why = ""]) => why).map((same) => [same.map(([name]) => name).join(", "), same[0][1] ?? ""]),
-    ),
+    renderNotSimulated(database),
   ];
 }
 
@@ -158,9 +157,9 @@ export function renderPresets(first: Preset, others: readonly Preset[], resultsP
       const warning = preset.realScore === undefined ? ` **${presetLabel(preset)}.**` : "";
       return `Preset ${formatPresetName(preset)}: ${preset.summary}${warning}`;
     }),
-    "## Settings",
+    "### Settings",
     ...renderSettings(first.database),
-    "## Assumptions",
+    "### Assumptions",
     ...renderOptions(first, others),
     mergeSentences(presets, (preset) => [
       ...describeDefaults(preset),
@@ -168,7 +167,7 @@ export function renderPresets(first: Preset, others: readonly Preset[], resultsP
       preset.clients.sticky ?? preset.clients.following,
     ]),
     `\`${resultsPage}\` says which values are defaults, and which were fitted to measurements.`,
-    "## Differences from the real database",
+    "### Differences from the real database",
     mergeSentences(presets, ({ differences }) => differences),
   ].join("\n\n");
 }

@@ -1,5 +1,6 @@
 /** The parts of the reference pages that are generated from the code. The prose around them is edited by hand. */
 
+import { formatList } from "../../src/base/formatText.ts";
 import { groupBy } from "../../src/base/groupBy.ts";
 import { CHECK_OPTIONS } from "../../src/cli/checkOptions.ts";
 import { DRILL_OPTIONS } from "../../src/cli/drill/drillOptions.ts";
@@ -86,6 +87,20 @@ function renderGuarantees({ columns, rows, note }: GuaranteeGrid): string {
   return note === "" ? table : `${table}\n\n${note}`;
 }
 
+function renderSafetyRules(): string {
+  const table = formatTable(
+    ["Rule", "What happens without it", "Main guarantee", "Also at risk"],
+    VIOLATIONS_WITHOUT_RULE.map(({ rule, how, breaks: [main, ...others] }) => [
+      `\`${rule}\``,
+      how,
+      main,
+      others.join(", "),
+    ]),
+  );
+  const temporary = VIOLATIONS_WITHOUT_RULE.filter(({ lasting }) => !lasting).map(({ rule }) => `\`${rule}\``);
+  return `${table}\n\nThe guarantees return when you switch ${formatList(temporary)} back on. Switching off any other rule voids them for the rest of the run.`;
+}
+
 function formatKey(shortcut: string): string {
   const names: Readonly<Record<string, string>> = { Mod: "Ctrl", "<": "&lt;", ">": "&gt;" };
   return shortcut
@@ -102,11 +117,18 @@ function describeAction({ name, kindNames, shardOverviewName }: Action): string 
   return [name, ...variants].join(". ");
 }
 
+/** The keys that select a replica share one row. */
+function listShortcutRows(action: Action, key: string): readonly (readonly string[])[] {
+  if (/^[2-9]$/.test(key)) return [];
+  if (key === "1") return [[`${formatKey("1")} to ${formatKey("9")}`, "Select r1 to r9"]];
+  return [[formatKey(key), describeAction(action)]];
+}
+
 function renderShortcuts(): string {
   return [...new Set(ACTIONS.map(({ group }) => group))]
     .map((group) => {
       const rows = ACTIONS.flatMap((action) =>
-        action.group === group && action.key !== undefined ? [[formatKey(action.key), describeAction(action)]] : [],
+        action.group === group && action.key !== undefined ? listShortcutRows(action, action.key) : [],
       );
       return `## ${group}\n\n${formatTable(["Key", "Action"], rows)}`;
     })
@@ -159,16 +181,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     ),
   },
   "docs/reference/safety-rules.md": {
-    safetyRules: formatTable(
-      ["Rule", "What happens without it", "Main guarantee", "Also at risk", "Guarantees are void"],
-      VIOLATIONS_WITHOUT_RULE.map(({ rule, how, breaks: [main, ...others], lasting }) => [
-        `\`${rule}\``,
-        how,
-        main,
-        others.join(", "),
-        lasting ? "for the rest of the run" : "while the rule is off",
-      ]),
-    ),
+    safetyRules: renderSafetyRules(),
   },
   ...renderDatabasePages(),
   "docs/concepts/limitations.md": { features: renderFeatureMatrix() },

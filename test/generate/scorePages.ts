@@ -150,6 +150,12 @@ function selectCells(group: ExplainedCells, evidence: readonly Evidence[]): read
   return listExplainedIds(group).flatMap((id) => evidence.filter((cell) => cell.id === id));
 }
 
+/** An explanation's anchors belong to the database's page in the manual. */
+function linkToManual(explanation: string, evidence: readonly Evidence[]): string {
+  const page = nameDatabasePage(present(evidence[0], "a cell").preset.database);
+  return explanation.replaceAll("](#", `](../../../docs/databases/${page}#`);
+}
+
 /** Each group that has cells in `evidence`, with a table of those cells. */
 function renderExplained(groups: readonly ExplainedCells[], evidence: readonly Evidence[]): readonly string[] {
   return groups.flatMap((group) => {
@@ -160,7 +166,7 @@ function renderExplained(groups: readonly ExplainedCells[], evidence: readonly E
       ...formatScore(today),
     ]);
     const table = formatTable(["Recording", "Failure", "Requests", "Simulated", "Real", "Verdict"], rows);
-    return rows.length === 0 ? [] : [`**${group.title}.** ${group.explanation}`, table];
+    return rows.length === 0 ? [] : [`**${group.title}.** ${linkToManual(group.explanation, evidence)}`, table];
   });
 }
 
