@@ -39,7 +39,7 @@ function judgePreview(sources: readonly string[]): RunVerdict | undefined {
   const [first] = sources;
   if (first === undefined) return undefined;
   const where = sources.length === 1 ? first : plural(sources.length, "replica");
-  return createVerdict("failed", `wrong results on ${where}, nothing lost`, "wrong results");
+  return createVerdict("failed", `wrong results on ${where}`, "wrong results");
 }
 
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
