@@ -18,6 +18,7 @@ import {
   seekAndWait,
 } from "../e2e/appDriver.ts";
 import { openPartition, searchStaleReplica } from "../e2e/stalePartition.ts";
+import { type CaptureFrame, recordStaleSearch } from "./readmeAnimation.ts";
 import {
   showBackups,
   showConflicts,
@@ -30,9 +31,6 @@ import {
   showSpacetime,
   showTwoSearches,
 } from "./viewScenes.ts";
-
-/** Adds the current screen to an animation, to be shown for `delayMs`. */
-export type CaptureFrame = (delayMs: number) => Promise<void>;
 
 export interface DocImage {
   /** A `.png` shows the screen after `show` has finished. A `.gif` consists of the frames that `show` captures. */
@@ -120,20 +118,6 @@ async function showStaleSearch(page: Page): Promise<void> {
 async function showStalePartition(page: Page): Promise<void> {
   await openPartition(page);
   await searchStaleReplica(page);
-}
-
-/** Searches for a product that the other side of the partition is about to add. */
-async function recordStaleSearch(page: Page, captureFrame: CaptureFrame): Promise<void> {
-  await openPartition(page, 4.2);
-  await chooseReplicaAction(page, replica(page, "r2"), "Search here");
-  await page.getByRole("textbox", { name: /^Search/ }).fill("garden trowel");
-  await expect(page.getByRole("region", { name: "Search panel" })).toContainText(/rake|shears/);
-  for (let atMs = 4_400; atMs <= 9_000; atMs += 200) {
-    await seekAndWait(page, atMs / 1_000);
-    await captureFrame(atMs < 5_000 ? 600 : 260);
-  }
-  await expect(page.getByRole("tab", { selected: true })).toHaveText(/stale$/);
-  await captureFrame(4_000);
 }
 
 async function showLessonCatalog(page: Page): Promise<void> {
