@@ -1,5 +1,5 @@
 // Reproduces published claims about membership changes.
-// Titles number the claims; docs/concepts/validation.md has the sources.
+// Titles number the claims; test/real/results/published.md has the sources.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { majorityOf, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";

@@ -64,7 +64,7 @@ describe("after the death of a leader", () => {
     },
   );
 
-  // 345 kills of a leader of three members of etcd: docs/databases/etcd.md.
+  // 345 kills of a leader of three members of etcd: test/real/results/etcd.md.
   it.runIf(isLongSuite)("the time to the first write is within 5% of etcd's with the same timings", () => {
     const beside = ["c1", "c2", "c3"].flatMap((client) =>
       ["r1", "r2", "r3"].map((to) => ({ from: client, to, both: true, latency: { constant: "100us" } })),

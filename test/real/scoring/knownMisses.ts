@@ -1,4 +1,4 @@
-// Every recorded cell in which the drill is wrong, by cause. The pages in docs/databases print these lists.
+// Every recorded cell in which the drill is wrong, by cause. The pages in test/real/results print these lists.
 
 export interface ExplainedCells {
   readonly title: string;

@@ -1,4 +1,4 @@
-// The one rule by which a prediction agrees with a real cluster. docs/concepts/validation.md gives the reasons.
+// The one rule by which a prediction agrees with a real cluster. test/real/results/README.md gives the reasons.
 import type { Recovery } from "../../../src/drill/drillTypes.ts";
 import { MOST_MISSING_SHARE } from "../../../src/drill/searches/cellSearches.ts";
 import { BEST_RECOVERY_FIRST, type Harm, type RunHarm } from "./harm.ts";
