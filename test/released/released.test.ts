@@ -29,6 +29,7 @@ import links from "./links.json";
 import model7 from "./model-7.json";
 import model9 from "./model-9.json";
 import model10 from "./model-10.json";
+import model11 from "./model-11.json";
 import ownVectors from "./own-vectors.json";
 
 function contentOf(result: LinkResult): RunContent {
@@ -92,21 +93,22 @@ describe.each(model7)("a model 7 run with $has", ({ link, file, scripted, runHas
   });
 });
 
-describe.each([...model9.map((run) => ({ model: 9, ...run })), ...model10.map((run) => ({ model: 10, ...run }))])(
-  "the model $model run $name",
-  ({ model, link, file, runHash }) => {
-    it("keeps its hash as a link, and after it is saved again", () => {
-      const content = contentOf(readLink(link));
-      expect(content.inputs.modelVersion).toBe(model);
-      expect(hashOf(content)).toBe(runHash);
-      expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
-    });
+describe.each([
+  ...model9.map((run) => ({ model: 9, ...run })),
+  ...model10.map((run) => ({ model: 10, ...run })),
+  ...model11.map((run) => ({ model: 11, ...run })),
+])("the model $model run $name", ({ model, link, file, runHash }) => {
+  it("keeps its hash as a link, and after it is saved again", () => {
+    const content = contentOf(readLink(link));
+    expect(content.inputs.modelVersion).toBe(model);
+    expect(hashOf(content)).toBe(runHash);
+    expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
+  });
 
-    it("keeps its hash as an exported file", () => {
-      expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
-    });
-  },
-);
+  it("keeps its hash as an exported file", () => {
+    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
+  });
+});
 
 describe("scenario files", () => {
   it("with random faults", async () => {
