@@ -18,6 +18,7 @@ import { listPreloadFiles, pagePreloadPlugin, workerPreloadPlugin } from "./src/
 import { replaceModulesPlugin } from "./src/build/replaceModules.ts";
 import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
+import { listBuildTargets, SUPPORTED_BROWSERS } from "./src/build/supportedBrowsers.ts";
 import { answerModelRequest } from "./src/cli/model/modelRequests.ts";
 import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/shared/browser/breakpoints.ts";
 import { SlowestFirstSequencer } from "./test/runner/slowestFirst.ts";
@@ -274,14 +275,14 @@ const createPhoneConfig = (matches: RequiredMatches): ViteUserConfig => ({
   base: "./",
   publicDir: false,
   plugins: [customMediaPlugin(CUSTOM_MEDIA_QUERIES), phonePagePlugin, matches.plugin],
-  // The model needs a newer browser than the page does, so its syntax is not lowered.
+  // The model needs a newer browser than the page does, so its syntax is lowered less.
   worker: {
     format: "iife",
     plugins: () => [replaceModulesPlugin(matches, PHONE_WORKER_REPLACEMENTS)],
-    rolldownOptions: { transform: { target: "es2022" } },
+    rolldownOptions: { transform: { target: listBuildTargets(SUPPORTED_BROWSERS.phoneWorker) } },
   },
   build: {
-    target: ["safari14", "chrome80"],
+    target: listBuildTargets(SUPPORTED_BROWSERS.phonePage),
     outDir: "../../dist/node/phone",
     emptyOutDir: true,
     modulePreload: false,
@@ -328,7 +329,7 @@ const createAppConfig = (
     },
   },
   build: {
-    target: "es2022",
+    target: listBuildTargets(SUPPORTED_BROWSERS.page),
     sourcemap: false,
     chunkSizeWarningLimit: CHUNK_WARNING_LIMIT_KB,
     modulePreload: { polyfill: false, ...(mode === "single" ? {} : { resolveDependencies: listPreloadFiles }) },

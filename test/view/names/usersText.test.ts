@@ -1,6 +1,6 @@
 // Names, ids and categories that users have chosen appear as they were written.
 import { expect, it, onTestFinished } from "vitest";
-import { quoteIfAmbiguous } from "../../../src/model/protocol/shards/shards.ts";
+import { quoteIfAmbiguous, renameReplicas } from "../../../src/model/protocol/shards/shards.ts";
 import { OWN_NAMES, setShownNames, withShownNames } from "../../../src/view/names/shownNames.ts";
 import { categoryLabelAt } from "../../../src/view/ui/views/map/areaLabels.ts";
 
@@ -14,6 +14,15 @@ it.each(["“Tent r2”", '"r2"', "“Tent “Alp” r2”", "“12” pole r2�
 );
 
 it.each(["p12", "tent-r2", "east"])("does not quote %s", (text) => expect(quoteIfAmbiguous(text)).toBe(text));
+
+it.each([
+  ["r1,r2 (r3)", "m1,m2 (m3)"],
+  ["tent-r2 r2-tent -r2 r1-r2 for2 _r2 r2d2", "tent-r2 r2-tent -r2 r1-r2 for2 _r2 r2d2"],
+  ["tent-pole/r2 - r3", "tent-pole/m2 - m3"],
+])("renames only whole names in %s", (text, renamed) => {
+  expect(renameReplicas(text, (id) => `m${id}`)).toBe(renamed);
+  expect(quoteIfAmbiguous(text) !== text).toBe(renamed !== text);
+});
 
 it.each([
   ["USB cables", "USB cables"],

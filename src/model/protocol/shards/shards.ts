@@ -108,13 +108,17 @@ export function withoutAddedMachines(config: ShardsConfig): ShardsConfig {
   return zones === undefined ? config : { ...config, zones };
 }
 
-const REPLICA_NAME = /(?<![\w-])r([1-9]\d?)(?![\w-])/;
+// The phones' worker includes this code, and Safari 16 has no lookbehind assertions.
+const REPLICA_NAME = /\br([1-9]\d?)(?![\w-])/;
+/** Matched first, so that the end of an id such as `tent-r2` is not taken for a name. */
+const HYPHENATED_SUFFIX = /-\w+/;
+const STANDALONE_REPLICA_NAME = new RegExp(`(?:^|[^-])${REPLICA_NAME.source}`);
 /** A quotation lasts to the last closing mark, because users' text may contain such marks itself. */
-const QUOTATION_OR_REPLICA_NAME = new RegExp(`“.*”|".*"|${REPLICA_NAME.source}`, "gs");
+const QUOTATION_OR_REPLICA_NAME = new RegExp(`“.*”|".*"|${HYPHENATED_SUFFIX.source}|${REPLICA_NAME.source}`, "gs");
 
 /** Quotes an id or a name that a user has chosen, if a reader or {@link renameReplicas} could take it for a replica. */
 export function quoteIfAmbiguous(text: string): string {
-  return REPLICA_NAME.test(text) ? `“${text}”` : text;
+  return STANDALONE_REPLICA_NAME.test(text) ? `“${text}”` : text;
 }
 
 /**
