@@ -10,9 +10,14 @@ import type { RunConfig } from "../model/protocol/config/config.ts";
 import { machineName } from "../model/protocol/shards/shards.ts";
 import type { ClusterSetup } from "./drillTypes.ts";
 
+/**
+ * Leaves out `siblingLookup`, which only preserves the hashes of released runs. With that option, a cluster from an
+ * older link or file would no longer match its preset and its recordings.
+ */
 export function setupOfScenario({ cluster, shards, network, workload }: ClusterSetup): ClusterSetup {
+  const { siblingLookup: _, ...options } = cluster ?? {};
   return {
-    ...(cluster && { cluster }),
+    ...(cluster && { cluster: options }),
     ...(shards && { shards }),
     ...(network && { network }),
     ...(workload && { workload }),

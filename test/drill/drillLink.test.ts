@@ -1,8 +1,11 @@
 // Links to a drill reopen the same clusters, and a link that is damaged or invalid says why.
 import { expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
 import { packFragment } from "../../src/data/link/fragment.ts";
 import { readLink } from "../../src/data/link/link.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../src/drill/drillLink.ts";
+import { listRecordedRuns } from "../../src/drill/recordedRuns.ts";
+import { findChanges } from "../../src/drill/setupChanges.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 
 const CLUSTERS: readonly LinkedCluster[] = [
@@ -35,6 +38,15 @@ it("opens a link in the first format", () => {
     ["patroni-sync", undefined],
     ["opensearch", undefined],
   ]);
+});
+
+it("finds the recordings of a preset in a link of model 10", () => {
+  const read = readDrillLink(
+    linkWith({ model: 10, clusters: [{ name: "Old", setup: { cluster: { preset: "qdrant" } } }] }),
+  );
+  const setup = present(read.ok ? read.value[0] : undefined, "the cluster").setup;
+  expect(findChanges(setup)).toEqual({});
+  expect(listRecordedRuns(setup, "leader-crash").length).toBeGreaterThan(0);
 });
 
 it("gives omitted options the defaults of the link's model", () => {

@@ -261,7 +261,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     aims: { rng: rngStream(seed, Stream.faults), found: new Map() },
     answers: [],
     lastLacking: undefined,
-    served: { right: 0, wrong: 0, partial: 0, none: 0 },
+    served: { right: 0, wrong: 0, inexact: 0, partial: 0, none: 0 },
     mergedRequests: createRequestAccount(workload),
     savedAt: table.map(() => []),
   };

@@ -16,7 +16,10 @@ export interface OrphanedEntry extends Version {
   readonly appendedAt: Micros;
 }
 
-/** The entries that have reached a replica during a pause, each once and oldest first. */
+/**
+ * The entries that have reached a replica during a pause, each once and oldest first. A write beyond the first
+ * {@link INBOX_LIMIT} entries counts as lost as soon as no disk has it.
+ */
 interface Inbox {
   /** A restart empties the inbox. */
   readonly incarnation: number;

@@ -304,6 +304,8 @@ export interface ShardedSearchCounts {
   readonly right: number;
   /** Number of searches that every shard answered, but something in the answer was old, deleted or missing. */
   readonly wrong: number;
+  /** The part of `wrong` that only lacked items which an approximate index or the choice of shards had missed. */
+  readonly inexact: number;
   /** Number of searches without an answer from some shards: the answer comes from the other shards. */
   readonly partial: number;
   readonly none: number;

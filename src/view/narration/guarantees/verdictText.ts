@@ -1,9 +1,9 @@
 /** Sums up a run in the few words of the toolbar's verdict. */
 import { plural } from "../../../base/formatText.ts";
-import { countDrillFailures } from "../../store/drillResult.ts";
+import { countDrillFailures, selectShownWrongAnswer } from "../../store/drillResult.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { countFailedRequests, type FailedRequests } from "../../store/requests/failedRequests.ts";
-import { countWrongResults, selectWrongSources, type WrongResultCounts } from "../../store/search/wrongResults.ts";
+import { countWrongResults, selectStaleReplicas, type WrongResultCounts } from "../../store/search/wrongResults.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { selectLossFigures } from "../../store/writes/lostWrites.ts";
 import { listFailures } from "../requests/counterText.ts";
@@ -35,11 +35,13 @@ function judgeRequests(failed: FailedRequests, { stale, wrong }: WrongResultCoun
   return createVerdict("failed", `${subject} failed, ${rest}`, `${formatCount(total)} failed`);
 }
 
-function judgePreview(sources: readonly string[]): RunVerdict | undefined {
-  const [first] = sources;
-  if (first === undefined) return undefined;
-  const where = sources.length === 1 ? first : plural(sources.length, "replica");
-  return createVerdict("failed", `wrong results on ${where}`, "wrong results");
+function judgePreview(view: ViewState): RunVerdict | undefined {
+  const probed = selectShownWrongAnswer(view);
+  if (probed !== undefined) return createVerdict("failed", `wrong results on ${probed.member}`, "wrong results");
+  const stale = selectStaleReplicas(view);
+  if (stale.length === 0) return undefined;
+  const where = stale.length === 1 ? formatList(stale) : plural(stale.length, "replica");
+  return createVerdict("failed", `stale data on ${where}`, "stale data");
 }
 
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
@@ -70,7 +72,7 @@ function judgeRun(view: ViewState): RunVerdict {
       `${formatCount(recovered)} recovered`,
     );
   const results = countWrongResults(view);
-  const warning = judgeRequests(failed, results) ?? judgePreview(selectWrongSources(view));
+  const warning = judgeRequests(failed, results) ?? judgePreview(view);
   if (warning !== undefined || state !== "intact") return warning ?? verdict;
   const { inexact } = results;
   if (inexact > 0)

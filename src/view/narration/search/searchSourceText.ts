@@ -6,7 +6,7 @@ import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { describeDuration } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
-import { type SearchMark, STALE_MARKS } from "../../store/search/searchTable.ts";
+import type { SearchMark } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";
 import type { PreviewContext } from "./previewStories.ts";
 
@@ -43,6 +43,8 @@ export interface AnswerVerdict {
   readonly words: string;
   readonly tone: "correct" | "neutral" | "down" | "warning" | "lost";
 }
+
+const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
 
 /** Counts the worst kind of fault in an answer. */
 export function judgeAnswer(products: readonly MarkedResult[]): AnswerVerdict {

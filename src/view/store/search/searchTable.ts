@@ -33,8 +33,6 @@ const SEARCH_MARKS = [
   "lost",
 ] as const;
 
-export const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "unsearchable"];
-
 /** The place of one item in the answer of one replica, and the mark for its fault. */
 export interface SearchCell {
   readonly replicaId: ReplicaId;

@@ -1,10 +1,8 @@
 /** Finds the searches and previews with wrong results, beside which the verdict must not be green. */
 import { shownName } from "../../names/shownNames.ts";
-import { selectDrillResult } from "../drillResult.ts";
 import type { ViewState } from "../viewStore.ts";
-import { markResults } from "./markedResults.ts";
+import { FIXED_BY_CATCH_UP, markResults } from "./markedResults.ts";
 import { areResultMarksHidden, isPreviewShown } from "./searchPanel.ts";
-import { STALE_MARKS } from "./searchTable.ts";
 
 type Comparison = NonNullable<ViewState["comparison"]>;
 
@@ -15,16 +13,17 @@ function listStaleReplicas(comparison: Comparison): readonly string[] {
   const names =
     staleReplicas.get(comparison) ??
     comparison.answers
-      .filter((answer) => [...markResults(comparison, answer).marks].some((mark) => STALE_MARKS.includes(mark)))
+      .filter((answer) => [...markResults(comparison, answer).marks].some((mark) => FIXED_BY_CATCH_UP.has(mark)))
       .map(({ replicaId }) => shownName(replicaId));
   staleReplicas.set(comparison, names);
   return names;
 }
 
-/** The replicas or machines whose wrong results are on the screen, although no client may have received them. */
-export function selectWrongSources(state: ViewState): readonly string[] {
-  const probed = selectDrillResult(state)?.wrongAnswer;
-  if (probed?.at === state.virtualNow) return [probed.member];
+/**
+ * The replicas that the preview shows to lack a write, although no client may have searched there. Waiting for a refresh
+ * does not count, because a healthy cluster does that all the time.
+ */
+export function selectStaleReplicas(state: ViewState): readonly string[] {
   const { comparison } = state;
   return comparison && isPreviewShown(state) && !areResultMarksHidden(state) ? listStaleReplicas(comparison) : [];
 }
@@ -34,11 +33,12 @@ export interface WrongResultCounts {
   readonly stale: number;
   /** Merged results of a sharded cluster that were wrong or left out a shard. */
   readonly wrong: number;
-  /** Results in which an approximate index missed an item. */
+  /** Results in which an approximate search missed an item. */
   readonly inexact: number;
 }
 
 export function countWrongResults({ sharded, customers }: Pick<ViewState, "sharded" | "customers">): WrongResultCounts {
-  if (sharded !== undefined) return { stale: 0, wrong: sharded.served.wrong + sharded.served.partial, inexact: 0 };
-  return { stale: customers?.stale ?? 0, wrong: 0, inexact: customers?.skipped ?? 0 };
+  if (sharded === undefined) return { stale: customers?.stale ?? 0, wrong: 0, inexact: customers?.skipped ?? 0 };
+  const { wrong, partial, inexact } = sharded.served;
+  return { stale: 0, wrong: wrong - inexact + partial, inexact };
 }

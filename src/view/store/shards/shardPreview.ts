@@ -11,7 +11,7 @@ import { isConnected } from "../clusterSelectors.ts";
 import { getAnswerViaReplica } from "../search/clientResults.ts";
 import { type MarkedResult, markResults } from "../search/markedResults.ts";
 import { predictRead, type ReadPrediction } from "../search/readPrediction.ts";
-import { isLossMark } from "../search/searchTable.ts";
+import { isLossMark, type LossMark } from "../search/searchTable.ts";
 
 /** A machine that the client cannot use. */
 export interface MachineFault {
@@ -33,8 +33,8 @@ export interface PreviewPart extends AnswerPart {
 export interface ShardPreview extends MergedAnswer {
   readonly parts: readonly PreviewPart[];
   readonly items: MergedItems;
-  /** The items that are wrong or missing because their latest write was lost. */
-  readonly lostIds?: readonly string[];
+  /** The items that are wrong or missing because their latest write is lost or at risk. */
+  readonly losses?: ReadonlyMap<string, LossMark>;
 }
 
 interface ShardAnswer {
@@ -124,7 +124,11 @@ export function buildShardPreview(compared: ShardedComparison): ShardPreview {
       const why = found.some((one) => one.id === id) ? undefined : explainAbsence(answers[shard], id);
       return why === undefined ? [] : { id, shard, why };
     }),
-    lostIds: answers.flatMap(({ marked }) => marked.filter(({ mark }) => isLossMark(mark)).map(({ item }) => item.id)),
+    losses: new Map(
+      answers.flatMap(({ marked }) =>
+        marked.flatMap(({ mark, item }) => (isLossMark(mark) ? [[item.id, mark] as const] : [])),
+      ),
+    ),
     truth: best.map(({ id, shard }) => ({ id, shard })),
     items: { returned: found.map(({ item }) => item), best },
   };

@@ -165,7 +165,7 @@ describe("the search preview", () => {
 
   it("turns the verdict amber while it shows wrong results, unless a lesson hides the marks", async () => {
     const { store } = await opened();
-    expect(getVerdict()).toHaveTextContent("wrong results on r2");
+    expect(getVerdict()).toHaveTextContent("stale data on r2");
     expect(getVerdict()).toHaveAttribute("data-state", "failed");
     act(() => store.setState({ search: { page: "results", lesson: { hidesMarks: true } } }));
     expect(getVerdict()).toHaveAttribute("data-state", "intact");

@@ -3,6 +3,7 @@ import { act } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { createAnswerCounts } from "../../../../../src/model/observers/search/answerCounts.ts";
+import { countAnswer } from "../../../../../src/model/shards/scatterGather.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 import {
   captureShardedFrame,
@@ -18,7 +19,7 @@ it("counts the wrong and the partial results of a sharded cluster", async () => 
   expect(getVerdict()).toHaveAttribute("data-state", "intact");
   await emit({
     ...frame,
-    sharded: { ...present(frame.sharded, "shards"), served: { right: 9, wrong: 2, partial: 1, none: 0 } },
+    sharded: { ...present(frame.sharded, "shards"), served: { right: 9, wrong: 6, inexact: 4, partial: 1, none: 0 } },
   });
   expect(getVerdict()).toHaveTextContent("3 wrong results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "failed");
@@ -29,4 +30,13 @@ it("counts the misses of an approximate index without a warning", async () => {
   act(() => store.setState({ customers: { ...createAnswerCounts().counts, wrong: 4, skipped: 4 } }));
   expect(getVerdict()).toHaveTextContent("4 inexact results, nothing lost");
   expect(getVerdict()).toHaveAttribute("data-state", "counted");
+});
+
+it("takes a sharded result for inexact only if approximation explains every missing item", () => {
+  const none = { right: 0, wrong: 0, inexact: 0, partial: 0, none: 0 };
+  const count = (...reasons: string[]) =>
+    countAnswer(none, { outcome: "whole", neighbours: [], missing: reasons.map((why) => ({ why })) } as never);
+  expect(count()).toEqual({ ...none, right: 1 });
+  expect(count("skipped", "notAsked")).toEqual({ ...none, wrong: 1, inexact: 1 });
+  expect(count("skipped", "missing")).toEqual({ ...none, wrong: 1 });
 });

@@ -173,6 +173,6 @@ describe("the space-time diagram", () => {
     const marks = await screen.findByRole("list", { name: "Results legend" });
     expect(marks).toHaveTextContent("missed by the search");
     expect(screen.queryByRole("button", { name: /^Why\?.* on r2/ })).not.toBeInTheDocument();
-    expect(screen.queryByText(/Amber problems|Red problems/)).not.toBeInTheDocument();
+    expect(screen.queryByText(/replica catches up|Red problems/)).not.toBeInTheDocument();
   });
 });

@@ -1,4 +1,5 @@
 /** The results of a search across shards, with the missing ones at the places that they should have had. */
+
 import type { ReactNode } from "react";
 import { initialItemPayload, itemNames } from "../../../../../data/datasets/itemNames.ts";
 import { compareVersions, type Item } from "../../../../../model/protocol/item.ts";
@@ -9,6 +10,7 @@ import { selectDataset } from "../../../../controllers/searchQueries.ts";
 import { formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { describeMissingResult, describeWrongResult } from "../../../../narration/shards/shardedSearchText.ts";
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";
+import type { LossMark } from "../../../../store/search/searchTable.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 import { NoResults, ResultRow } from "./ResultRow.tsx";
 
@@ -16,7 +18,7 @@ interface MergedResultsProps {
   readonly answer: MergedAnswer;
   /** Without them, the rows have no prices and cannot be opened. */
   readonly items: MergedItems | undefined;
-  readonly lostIds?: readonly string[] | undefined;
+  readonly losses?: ReadonlyMap<string, LossMark> | undefined;
 }
 
 interface Row {
@@ -63,10 +65,10 @@ export function MergedResults(props: MergedResultsProps): ReactNode {
           note={
             <>
               {shard === undefined ? null : <span className="quiet">shard {shardName(shard)} </span>}
-              {fault === undefined || hidesMarks ? null : props.lostIds?.includes(id) ? (
-                <span className="lost strong">write lost or at risk</span>
+              {fault === undefined || hidesMarks ? null : props.losses?.get(id) === "lost" ? (
+                <span className="lost strong">write lost</span>
               ) : (
-                <span className="flagged">{fault}</span>
+                <span className="flagged">{props.losses?.has(id) ? "write at risk" : fault}</span>
               )}
             </>
           }

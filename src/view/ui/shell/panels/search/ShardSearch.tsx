@@ -45,7 +45,7 @@ function Preview(): ReactNode {
   return (
     <>
       <SourceLine label="Preview:">{text ?? "searching…"}</SourceLine>
-      {preview && <MergedResults answer={preview} items={preview.items} lostIds={preview.lostIds} />}
+      {preview && <MergedResults answer={preview} items={preview.items} losses={preview.losses} />}
       <PreviewAnnouncer text={text && `Results for “${label}”: ${text}`} />
     </>
   );

@@ -1,6 +1,5 @@
 /**
- * The marks in the search results table, and their legend. Amber marks clear once the replica catches up; red marks are
- * permanent.
+ * The marks in the search results table, and their legend. Red marks are permanent.
  */
 import "./searchLegend.css";
 import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, TriangleAlert, X } from "lucide-react";
@@ -81,11 +80,13 @@ function explainMarks(marks: readonly SearchMark[], isReembedding: boolean): rea
 
 function describeRecovery(marks: readonly SearchMark[]): readonly string[] {
   const heals = marks.some((mark) => mark === "missing" || mark === "outdated" || mark === "ghost");
-  if (marks.includes("atRisk"))
-    return ["Catching up does not bring a write at risk, because it is due to be rolled back."];
-  if (marks.includes("lost"))
-    return [heals ? "Amber problems are temporary. Red ones are permanent." : "Red problems are permanent."];
-  return heals ? ["Amber problems clear once the replica catches up."] : [];
+  return [
+    ...(heals ? ["Missing, stale and deleted results are corrected once the replica catches up."] : []),
+    ...(marks.includes("atRisk")
+      ? ["A write at risk is due to be rolled back, so catching up will not restore it."]
+      : []),
+    ...(marks.includes("lost") ? ["Red problems are permanent."] : []),
+  ];
 }
 
 /** A sentence for a table without marks, on how many of the replicas gave the true answer. */
