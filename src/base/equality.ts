@@ -6,13 +6,13 @@ function sameList(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((value, at) => deepEqual(value, b[at]));
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
+export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null;
 }
 
 function sameRecord(a: Record<string, unknown>, b: Record<string, unknown>): boolean {
   const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && deepEqual(a[key], b[key]));
+  return keys.every((key) => key in b && deepEqual(a[key], b[key])) && keys.length === Object.keys(b).length;
 }
 
 /** True if `a` and `b` are equal plain data: numbers, texts, lists, records and vectors, to any depth. */

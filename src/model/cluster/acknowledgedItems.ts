@@ -6,7 +6,8 @@ import type { CatalogueItem } from "../client/workload.ts";
 import { compareVersions, type Version, type WriteOperation } from "../protocol/item.ts";
 
 /** The newest acknowledged write of an item; `isThere` is false if that write deleted the item. */
-interface AcknowledgedItem extends Version {
+interface AcknowledgedItem {
+  readonly version: Version;
   readonly isThere: boolean;
 }
 
@@ -35,8 +36,8 @@ export function recordAcknowledged(items: AcknowledgedItems, { id, kind }: Write
   const { written } = items;
   items.last = version;
   const before = written.get(id);
-  if (before !== undefined && compareVersions(before, version) > 0) return;
-  written.set(id, { ...version, isThere: kind === "put" });
+  if (before !== undefined && compareVersions(before.version, version) > 0) return;
+  written.set(id, { version, isThere: kind === "put" });
 }
 
 /** True if an item with this id exists, according to its newest acknowledged write. */

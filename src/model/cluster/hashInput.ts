@@ -2,6 +2,7 @@
  * Feeds plain data into the run hash: every field in the order in which it was made, numbers by their bits, an
  * embedding by its own digest. Log entries and replies to them have functions of their own, for speed.
  */
+import { isRecord } from "../../base/equality.ts";
 import { createHash, feedFloat, feedHash, feedInteger, feedText, feedUint32, type HashState } from "../../base/hash.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { AppendReply, Message } from "../protocol/network/messages.ts";
@@ -31,10 +32,12 @@ function feedNumber(hash: HashState, value: number): void {
   }
 }
 
+type PlainRecord = Readonly<Record<string, unknown>>;
+
 /** Digests of items and writes, each computed only once: these objects are immutable and occur in many messages. */
 const digests = new WeakMap<object, HashState>();
 
-function cachedDigest(value: object): HashState {
+function cachedDigest(value: PlainRecord): HashState {
   const known = digests.get(value);
   if (known !== undefined) return known;
   const digest = createHash();
@@ -43,16 +46,16 @@ function cachedDigest(value: object): HashState {
   return digest;
 }
 
-function feedFields(hash: HashState, value: object): void {
+function feedFields(hash: HashState, value: PlainRecord): void {
   feedUint32(hash, Tag.object);
-  // `Object.entries` would make an array for each field, at up to a tenth of a run's time.
-  for (const name of Object.keys(value)) {
+  // Unlike a loop over `Object.keys` or `Object.entries`, this makes no array and looks up no field by its name.
+  for (const name in value) {
     feedText(hash, name);
-    feedPlain(hash, Reflect.get(value, name));
+    feedPlain(hash, value[name]);
   }
 }
 
-function feedObject(hash: HashState, value: object): void {
+function feedObject(hash: HashState, value: PlainRecord): void {
   if (value instanceof Float32Array) {
     feedUint32(hash, value.length);
     for (const number of value) feedFloat(hash, number);
@@ -85,8 +88,8 @@ export function feedPlain(hash: HashState, value: unknown): void {
       feedUint32(hash, value ? Tag.true : Tag.false);
       break;
     case "object":
-      if (value === null) feedUint32(hash, Tag.null);
-      else feedObject(hash, value);
+      if (isRecord(value)) feedObject(hash, value);
+      else feedUint32(hash, Tag.null);
       break;
     default:
       feedUint32(hash, Tag.undefined);

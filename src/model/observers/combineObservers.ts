@@ -16,48 +16,40 @@ export interface Observer extends Partial<RunObserver> {
   finished?(): void;
 }
 
+/** The observers that each combined observer stands for. */
+const combinedParts = new WeakMap<Observer, readonly Observer[]>();
+
+function ignoreEvent(): void {}
+
+function joinListeners<Event extends readonly unknown[]>(
+  listeners: readonly (((...event: Event) => void) | undefined)[],
+): (...event: Event) => void {
+  const wanted = listeners.filter((listener) => listener !== undefined);
+  if (wanted.length <= 1) return wanted[0] ?? ignoreEvent;
+  return (...event) => {
+    for (const tell of wanted) tell(...event);
+  };
+}
+
 /**
- * One observer that passes every event on to all of `observers` that want events of its kind. The others are omitted
- * beforehand: a run has thousands of events in a virtual minute, and most observers want few kinds.
+ * One observer that passes every event on to all of `observers` that want events of its kind. A run has thousands of
+ * events in a virtual minute, so the others are omitted beforehand, and combined observers are replaced by their parts.
  */
 export function combineObservers(observers: readonly Observer[]): RunObserver {
-  const replica = observers.flatMap((observer) => observer.replica?.bind(observer) ?? []);
-  const client = observers.flatMap((observer) => observer.client?.bind(observer) ?? []);
-  const sent = observers.flatMap((observer) => observer.sent?.bind(observer) ?? []);
-  const lost = observers.flatMap((observer) => observer.lost?.bind(observer) ?? []);
-  const second = observers.flatMap((observer) => observer.second?.bind(observer) ?? []);
-  const fact = observers.flatMap((observer) => observer.fact?.bind(observer) ?? []);
-  const request = observers.flatMap((observer) => observer.request?.bind(observer) ?? []);
-  const received = observers.flatMap((observer) => observer.controllerReceived?.bind(observer) ?? []);
-  return {
-    request: (event) => {
-      for (const tell of request) tell(event);
-    },
-    replica: (id, record, flight) => {
-      for (const tell of replica) tell(id, record, flight);
-    },
-    client: (id, record, flight) => {
-      for (const tell of client) tell(id, record, flight);
-    },
-    controllerReceived: (flight) => {
-      for (const tell of received) tell(flight);
-    },
-    sent: (flight) => {
-      for (const tell of sent) tell(flight);
-    },
-    lost: (flight) => {
-      for (const tell of lost) tell(flight);
-    },
-    second: (at) => {
-      for (const tell of second) tell(at);
-    },
-    restored: (snapshot, at) => {
-      for (const observer of observers) observer.restored?.(snapshot, at);
-    },
-    fact: (event) => {
-      for (const tell of fact) tell(event);
-    },
+  const parts = observers.flatMap((one) => combinedParts.get(one) ?? one);
+  const combined: RunObserver = {
+    request: joinListeners(parts.map((one) => one.request?.bind(one))),
+    replica: joinListeners(parts.map((one) => one.replica?.bind(one))),
+    client: joinListeners(parts.map((one) => one.client?.bind(one))),
+    controllerReceived: joinListeners(parts.map((one) => one.controllerReceived?.bind(one))),
+    sent: joinListeners(parts.map((one) => one.sent?.bind(one))),
+    lost: joinListeners(parts.map((one) => one.lost?.bind(one))),
+    second: joinListeners(parts.map((one) => one.second?.bind(one))),
+    restored: joinListeners(parts.map((one) => one.restored?.bind(one))),
+    fact: joinListeners(parts.map((one) => one.fact?.bind(one))),
   };
+  combinedParts.set(combined, parts);
+  return combined;
 }
 
 /** Lets `added` observe a cluster too, after the observers that it already has. */

@@ -88,3 +88,8 @@ function compareStamps(a: Stamp | undefined, b: Stamp | undefined): number {
 export function isInitialVersion({ term, stamp }: Version): boolean {
   return term === 0 && stamp === undefined;
 }
+
+/** True if `one` comes before `other` in an answer: the higher score first, at equal scores the lower id. */
+export function isNearer(one: Neighbour, other: Neighbour): boolean {
+  return one.score > other.score || (one.score === other.score && one.id < other.id);
+}

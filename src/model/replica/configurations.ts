@@ -51,7 +51,7 @@ export function lastCommitted(known: MembershipKnowledge): Configuration | undef
 
 /** The members that the last configuration in the log names, committed or not. */
 export function writtenMembers({ config, configurations }: MembershipKnowledge): Members {
-  return configurations[configurations.length - 1]?.members ?? initialMembers(config.replicaCount);
+  return configurations.at(-1)?.members ?? initialMembers(config.replicaCount);
 }
 
 /** The last members that are certainly committed. A configuration was committed before the next one was written. */

@@ -27,10 +27,16 @@ function collectStreams(run: Run): RequestStreams {
   return collectRequestStreams(run.sharded);
 }
 
-/** Begins to measure a run that has had no event yet. Returns a function that reports on the run so far. */
+/**
+ * Begins to measure a run that has had no event yet, and turns off the checks of its merged answers. Returns a function
+ * that reports on the run so far.
+ */
 export function measureClients(run: Run): () => ClientReport {
   const partialByClient: Record<string, number> = {};
-  if (run instanceof ShardedRun) run.sharded.onAnswer = (answer) => countPartialAnswer(partialByClient, answer);
+  if (run instanceof ShardedRun) {
+    run.sharded.checksAnswers = false;
+    run.sharded.onAnswer = (answer) => countPartialAnswer(partialByClient, answer);
+  }
   return () => {
     const losses = run.clusters.map(({ state }) => computeLosses(state, monitorOf(state)));
     return {

@@ -113,11 +113,8 @@ export function checkMergedAnswer(
       return { ...found, fault: "outdated", now: judgedOf(found.shard)?.now.get(found.id) };
     return has(answer?.ghosts, found.id) ? { ...found, fault: "ghost" } : found;
   });
-  const asked = parts.map(({ shard, judged }) => ({ shard, best: judged.best }));
-  const best = [...asked, ...unasked]
-    .flatMap(({ shard, best: own }) => own.map((item) => ({ ...item, shard })))
-    .sort((a, b) => b.score - a.score || (a.id < b.id ? -1 : 1))
-    .slice(0, k);
+  const asked = parts.map(({ shard, judged }) => ({ shard, neighbours: judged.best }));
+  const best = mergeNeighbours([...asked, ...unasked.map(({ shard, best }) => ({ shard, neighbours: best }))], k);
   const absent = best.filter(({ id }) => !has(neighbours, id));
   const missing = absent.flatMap(({ id, shard }): readonly MissedNeighbour[] => {
     const isUnasked = unasked.some((one) => one.shard === shard);

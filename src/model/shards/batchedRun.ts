@@ -36,7 +36,7 @@ function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: num
   const end = earlier(bound, sharded.nextAskAt);
   const needsStatuses = end === sharded.nextMoveAt;
   for (const shard of shards) {
-    while (shard.dueAt < end) shard.next();
+    shard.processEventsBefore(end);
     // This refreshes the statuses for `moveOn` while the shard is still in the cache.
     if (needsStatuses) shard.runUntil(end);
   }

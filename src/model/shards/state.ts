@@ -4,6 +4,7 @@ import { createHash, type HashState } from "../../base/hash.ts";
 import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from "../../base/ids.ts";
 import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
+import { withFields } from "../../base/withFields.ts";
 import { createWorkload, type Workload } from "../client/workload.ts";
 import { type ControllerGroup, createControllerGroup } from "../cluster/controllerGroup.ts";
 import { type ClusterState, catalogueOf } from "../cluster/state.ts";
@@ -284,7 +285,7 @@ export function configOfShard(
   return {
     ...config,
     seed: ownSeed,
-    cluster: { ...cluster, ...scanTime, shard, initialLeader: cluster.initialLeader ?? first },
+    cluster: withFields(cluster, { ...scanTime, shard, initialLeader: cluster.initialLeader ?? first }),
     network: networkForShard(machinesOfShard(table, shard), config),
   };
 }

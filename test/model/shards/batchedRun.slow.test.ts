@@ -8,6 +8,7 @@ import { configOfSetup } from "../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../src/drill/drillTypes.ts";
 import { FAILURES } from "../../../src/drill/failureTable.ts";
 import { ScriptedRun } from "../../../src/drill/scriptedRun.ts";
+import { measureClients } from "../../../src/model/report/clientMeter.ts";
 import { caseCount } from "../../support/cases.ts";
 import { createRandomSetup } from "../../support/randomClusters.ts";
 import { createPicker } from "../../support/seededPicker.ts";
@@ -39,17 +40,31 @@ function createCase(seed: number) {
   return { setup, failure: pick<FailureId>("leader-pause", "leader-isolated", "follower-then-leader", "disk-loss") };
 }
 
+/** Plays a failure in a script that has had no event yet, and returns the report of the same run, event by event. */
+function playBothWays(script: ScriptedRun, failure: FailureId) {
+  script.wait(seconds(1));
+  const { repair } = FAILURES[failure].play(script, { faultLength: seconds(3), absence: seconds(1) });
+  script.act(...repair);
+  script.wait(seconds(1));
+  const compiled = compileScenario(script.toScenario({ title: "", about: "", view: { at: ZERO, speed: 1 } }));
+  if (!compiled.ok) throw new Error(compiled.problem);
+  return runScenario(compiled.value).report;
+}
+
 describe("a sharded run in batches", () => {
   const seeds = Array.from({ length: caseCount(300, 8) }, (_, at) => at + 1);
   it.each(seeds)("has the same history as event by event, with seed %i", (seed) => {
     const { setup, failure } = createCase(seed);
     const script = new ScriptedRun(setup, seed);
-    script.wait(seconds(1));
-    const { repair } = FAILURES[failure].play(script, { faultLength: seconds(3), absence: seconds(1) });
-    script.act(...repair);
-    script.wait(seconds(1));
-    const compiled = compileScenario(script.toScenario({ title: "", about: "", view: { at: ZERO, speed: 1 } }));
-    if (!compiled.ok) throw new Error(compiled.problem);
-    expect(script.run.hash(), JSON.stringify(setup)).toBe(runScenario(compiled.value).report.runHash);
+    const { runHash } = playBothWays(script, failure);
+    expect(script.run.hash(), JSON.stringify(setup)).toBe(runHash);
+  });
+
+  it.each(seeds)("has the same history and clients without hedging and answer checks, with seed %i", (seed) => {
+    const { setup, failure } = createCase(seed);
+    const script = new ScriptedRun({ ...setup, workload: { ...setup.workload, hedgeAfter: "0s" } }, seed);
+    const reportNow = measureClients(script.run);
+    const { runHash, clients } = playBothWays(script, failure);
+    expect([script.run.hash(), reportNow().clients], JSON.stringify(setup)).toEqual([runHash, clients]);
   });
 });

@@ -32,11 +32,22 @@ interface Absence {
 interface ClientRecord {
   readonly changes: ObstacleChange[];
   readonly endings: WaitEnding[];
-  /** As of the cluster's last change. */
+  /** As of the cluster's last change. Empty while some replica serves the client. */
   obstacles: readonly Obstacle[];
   reach: Reach;
   /** The absent replicas that the obstacles have named. */
   readonly absences: Map<ReplicaId, Absence>;
+}
+
+/** Almost all changes are between two lists of one obstacle, so all changes share those lists. */
+const singleObstacles = new Map<PhaseKind, readonly Obstacle[]>();
+
+function listOnly(kind: PhaseKind): readonly Obstacle[] {
+  const known = singleObstacles.get(kind);
+  if (known !== undefined) return known;
+  const obstacles = [{ kind }];
+  singleObstacles.set(kind, obstacles);
+  return obstacles;
 }
 
 /** Follows one cluster or shard from its current time on. */
@@ -129,9 +140,9 @@ export class ObstacleRecorder {
     const { changes, obstacles: ofCluster, reach } = this.#recordOf(id);
     if (changes.length > MAX_CHANGES) return;
     const client = present(state.clients[clientSlotOf(id)], "a client");
-    const obstacles: Obstacle[] = [...ofCluster];
-    if (isStuck(state, client, reach)) obstacles.push({ kind: "stickyClient" });
-    else if (reach.serving.length > 0) obstacles.push({ kind: findClientActivity(state, client, reach, at) });
+    let obstacles = ofCluster;
+    if (isStuck(state, client, reach)) obstacles = [...ofCluster, { kind: "stickyClient" }];
+    else if (reach.serving.length > 0) obstacles = listOnly(findClientActivity(state, client, reach, at));
     if (changes.length === MAX_CHANGES) changes.push({ at, obstacles: [] });
     else if (!deepEqual(changes.at(-1)?.obstacles, obstacles)) changes.push({ at, obstacles });
   }

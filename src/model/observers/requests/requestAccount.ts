@@ -115,7 +115,7 @@ export function measureWait({ counted, activeSince }: Wait, now: Micros): number
 export function findLongestWait({ wait, longestWait: longest }: RequestStream, now: Micros): EndedWait | undefined {
   if (wait === undefined || (longest && measureWait(longest, longest.endedAt) >= measureWait(wait, now)))
     return longest;
-  return { ...wait, endedAt: now };
+  return { endedAt: now, ...wait };
 }
 
 /** The times that count towards a wait. Only its last pause can be left out, so there are at most two. */

@@ -1,5 +1,6 @@
 /** Records during a run the circumstances of each acknowledgement and each new leader, so that lost writes get a cause. */
 
+import { keepIfEqual } from "../../../base/equality.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import type { ReplicaId, Term } from "../../../base/ids.ts";
 import { earlier, later, type Micros, micros } from "../../../base/units.ts";
@@ -61,6 +62,8 @@ export class LossRecorder {
   readonly #leaders = new Map<Term, ReplicaId>();
   /** The terms that a forced handover has ended. */
   readonly #handedOver = new Set<number>();
+  /** Writes share this list for as long as it stays the same, which saves a large cluster much memory. */
+  #lastRunning: readonly ReplicaId[] = [];
   #newestTerm = 0;
   #newestLeader: ReplicaId | undefined;
   /** Without a leader, only the monitor can tell which writes are lost. */
@@ -134,9 +137,11 @@ export class LossRecorder {
     const { version } = message.answer;
     const key = keyOf(message.requestId, version);
     if (this.#writes.get(key)?.isGone === false || this.#writes.size === MAX_RECORDED_WRITES) return;
-    const running = listRunningReplicas(this.#state);
+    const running = keepIfEqual(this.#lastRunning, listRunningReplicas(this.#state));
+    this.#lastRunning = running;
     const leader = this.#leaders.get(version.term);
-    const reached = leader === undefined ? running : filterReachable(this.#state, leader, running);
+    const reached =
+      leader === undefined ? running : keepIfEqual(running, filterReachable(this.#state, leader, running));
     const replaced = this.#handedOver.has(version.term) ? "forcedHandover" : "replacedLeader";
     // The current leader also acknowledges entries of earlier terms, when a client repeats its request.
     const risk = version.term < this.#newestTerm && from !== this.#newestLeader ? replaced : undefined;

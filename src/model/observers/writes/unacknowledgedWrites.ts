@@ -2,7 +2,7 @@
  * Replicas that are ahead of the truth, which is the newest acknowledged version of every item. An item is not missing
  * on a replica if a newer write, which is not acknowledged yet, has replaced the item there.
  */
-import { compareVersions, type Item, type Neighbour } from "../../protocol/item.ts";
+import { compareVersions, type Item, isNearer, type Neighbour } from "../../protocol/item.ts";
 import type { Disk } from "../../protocol/replication/log.ts";
 import { compareToCurrentTruth, type GroundTruth } from "../groundTruth.ts";
 import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
@@ -21,11 +21,6 @@ export interface AnswerWithTruth {
   isUnconfirmed(neighbour: Neighbour): boolean;
   /** State of an acknowledged item on the replica that answered. */
   held(neighbour: Neighbour): VersionPresence;
-}
-
-/** True if `one` comes before `other` in an answer: the higher score first, at equal scores the lower id. */
-function isNearer(one: Neighbour, other: Neighbour): boolean {
-  return one.score > other.score || (one.score === other.score && one.id < other.id);
 }
 
 /** True if an answer with room for `k` items has a place for `item`: it has fewer items, or a worse last one. */

@@ -1,5 +1,6 @@
 /** How a client merges its shards' answers. Sent searches and previews share these rules. */
-import type { Neighbour } from "../item.ts";
+import { withFields } from "../../../base/withFields.ts";
+import { isNearer, type Neighbour } from "../item.ts";
 import type { MergedAnswer } from "./shards.ts";
 
 /** The `k` nearest items across all shards, by descending score and then by id. */
@@ -7,8 +8,17 @@ export function mergeNeighbours<Found extends Neighbour>(
   parts: readonly { readonly shard: number; readonly neighbours: readonly Found[] }[],
   k: number,
 ): readonly (Found & { readonly shard: number })[] {
-  const all = parts.flatMap(({ shard, neighbours }) => neighbours.map((neighbour) => ({ ...neighbour, shard })));
-  return all.sort((a, b) => b.score - a.score || (a.id < b.id ? -1 : 1)).slice(0, k);
+  const best: (Found & { readonly shard: number })[] = [];
+  for (const { shard, neighbours } of parts) {
+    for (const neighbour of neighbours) {
+      const rank = 1 + best.findLastIndex((other) => !isNearer(neighbour, other));
+      // With many shards, few items get a place even for a while, so only those are copied.
+      if (rank >= k) continue;
+      best.splice(rank, 0, withFields(neighbour, { shard }));
+      if (best.length > k) best.pop();
+    }
+  }
+  return best;
 }
 
 /** If a shard is silent, the search has no answer, or a partial one with `partialAnswers`. */
