@@ -21,11 +21,14 @@ interface CachedEvaluation {
 const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
 
 /** Returns a key that changes whenever the replica's search results could change. */
-function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member): string {
+function buildCacheKey({ config, queue }: ClusterView, { id, incarnation, status }: Member): string {
   const { searchableIndex, digest } = status.refresh ?? { searchableIndex: status.lastApplied, digest: status.digest };
   const { searchIndex } = config.cluster;
   const isRebuilding = status.indexRebuild !== undefined;
-  return [incarnation, searchableIndex, digest.high, digest.low, isRebuilding, JSON.stringify(searchIndex)].join(" ");
+  // Until the replica has processed a new setting, it searches with the old one.
+  const mayLackSetting =
+    status.inboxDepth > 0 || queue.unordered().some(({ kind, to }) => kind === "replica" && to === id);
+  return JSON.stringify([incarnation, searchableIndex, digest, isRebuilding, mayLackSetting, searchIndex]);
 }
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */

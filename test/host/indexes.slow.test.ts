@@ -158,6 +158,16 @@ describe("the index report", () => {
     session.close();
   });
 
+  it("does not keep a report from before the replicas had the new setting", async () => {
+    const session = await opened(undefined);
+    await session.command({ kind: "setSearchIndex", index: NARROW });
+    await session.ask("indexReport");
+    await session.seek(micros(seconds(3) + 1));
+    const { replicas } = await session.ask("indexReport");
+    expect(replicas.map(({ index }) => index?.living)).toEqual([240, 240, 240]);
+    session.close();
+  });
+
   it("shows recall falling with ef, and disagreement between converged replicas", async () => {
     const session = await opened({ ...NARROW, ef: 240 });
     const mean = async (ef: number) => {

@@ -273,7 +273,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "It already has #": (value) => holds(actor(), value),
     "@ is paused or busy, so any reply has to wait": (who) =>
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
-    "@ read % from @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
+    "@ read % (?:from|through) @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
       answers.some(
         (one) =>
           one.client === find(client) &&
@@ -282,7 +282,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
           (text === "nothing" || one.isStale === Boolean(stale)),
       ),
     "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
-    "The answer was up to date when the read began": () => answers.length > 0,
+    "The answer missed no write that was acknowledged before the read began": () =>
+      answers.some(({ isStale }) => !isStale),
     "@ got no answer to its read": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
       state.clients.some((one) => one.id === find(who) && one.open.length > 0),

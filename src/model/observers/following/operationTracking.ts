@@ -1,10 +1,12 @@
 /** Follows the clients' reads and writes of the traced item. */
+
 import { present } from "../../../base/assert.ts";
 import { deepEqual } from "../../../base/equality.ts";
 import { type ClientId, clientSlotOf, isReplica } from "../../../base/ids.ts";
 import type { ClientRequest } from "../../client/state.ts";
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClientRecord } from "../../cluster/world.ts";
+import { hasLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClientEvent } from "../../protocol/events/events.ts";
 import type { ItemRead, ItemStep, SentWrite } from "../../protocol/following/followedItem.ts";
 import { partsOfRequest, requestIdOf } from "../../protocol/replication/log.ts";
@@ -59,9 +61,10 @@ function beginOperation(
   const firstAttempt = ask.firstAttempt && trace.operations.get(ask.firstAttempt.requestId)?.operation;
   const isBackground = firstAttempt?.isBackground ?? order < 0;
   const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
+  const isCoordinated = !hasLeader(cluster.config.cluster);
   const own = acknowledged.filter((record) => isWrittenBy(clientId, record));
   return addOperation(trace, {
-    operation: { ...common, kind: "read", versions: [], missed: undefined, isBackground },
+    operation: { ...common, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
     required: [own, acknowledged].flatMap((records) => findNewest(records) ?? []),
   });
 }

@@ -85,6 +85,8 @@ export interface ItemRead extends ClientOperation {
   readonly versions: readonly ItemVersion[];
   /** A write that was acknowledged before the read began, and is newer than the answer. */
   readonly missed: { readonly version: ItemVersion; readonly isOwn: boolean } | undefined;
+  /** True if the replica that answers also asks others, as in a leaderless cluster. */
+  readonly isCoordinated?: boolean;
   /** The replicas that read repair has updated since. */
   readonly repaired?: readonly ReplicaId[];
   /** True once a fault or a changed copy has followed, other than by read repair. */

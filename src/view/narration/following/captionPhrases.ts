@@ -89,13 +89,19 @@ export function describeSkipped(client: string, kind: "read" | "write"): Story {
   return createCaption(`${client} did not send the ${kind}.`, "It had too many requests open.");
 }
 
+/** A coordinator may return a version that it does not hold, so the answer comes through it. */
+export function describeReadSource({ isCoordinated }: ItemRead, replica: string): string {
+  return `${isCoordinated ? "through" : "from"} ${replica}`;
+}
+
 /** For a read that has ended. */
-export function narrateRead({ clientId, replicaId, outcome, versions, missed, repaired = [] }: ItemRead): Story {
+export function narrateRead(operation: ItemRead): Story {
+  const { clientId, replicaId, outcome, versions, missed, repaired = [] } = operation;
   const client = shownName(clientId);
   if (outcome === "skipped") return describeSkipped(client, "read");
   if (outcome !== "answered" || replicaId === undefined)
     return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
-  const read = `${client} read ${formatAnswer(versions)} from ${shownName(replicaId)}`;
+  const read = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, shownName(replicaId))}`;
   const repair = repaired.length > 0 && `Read repair has updated ${nameReplicas(repaired)}.`;
   if (missed !== undefined)
     return createCaption(
@@ -104,5 +110,5 @@ export function narrateRead({ clientId, replicaId, outcome, versions, missed, re
       repair,
     );
   if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
-  return createCaption(`${read}.`, "The answer was up to date when the read began.");
+  return createCaption(`${read}.`, "The answer missed no write that was acknowledged before the read began.");
 }

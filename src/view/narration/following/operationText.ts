@@ -1,6 +1,8 @@
 /** Describes a write or read of the followed item, and how it ended. */
+
 import type { FollowedOperation, ItemRead, ItemWrite } from "../../../model/protocol/following/followedItem.ts";
 import { shownName } from "../../names/shownNames.ts";
+import { describeReadSource } from "./captionPhrases.ts";
 import { formatAnswer, formatVersion, nameVersion } from "./versionText.ts";
 
 export interface OperationEnding {
@@ -20,12 +22,14 @@ export function describeOperation(operation: FollowedOperation): string {
   return `${client} ${isDone ? "wrote" : "writes"} ${formatVersion(operation.version)}`;
 }
 
-function describeReadEnding({ outcome, replicaId, missed }: ItemRead): OperationEnding {
+function describeReadEnding(read: ItemRead): OperationEnding {
+  const { outcome, replicaId, missed } = read;
   if (outcome === "unanswered") return { text: "no answer", tone: "warning" };
   const replica = replicaId === undefined ? "a replica" : shownName(replicaId);
   if (outcome === "pending") return { text: `waiting for ${replica}`, tone: "quiet" };
-  if (missed === undefined) return { text: `from ${replica}`, tone: "quiet" };
-  return { text: `from ${replica}, ${missed.isOwn ? "missed its own write" : "stale"}`, tone: "warning" };
+  const source = describeReadSource(read, replica);
+  if (missed === undefined) return { text: source, tone: "quiet" };
+  return { text: `${source}, ${missed.isOwn ? "missed its own write" : "stale"}`, tone: "warning" };
 }
 
 function describeWriteEnding(write: ItemWrite, replicaCount: number): OperationEnding {

@@ -72,7 +72,8 @@ function listLogFacts(replica: InspectedReplica, { cluster, at }: Inspection): r
 
 function listLogTables({ status, stored, queue }: InspectedReplica): readonly FactTable[] {
   const log = tabulateRecords("Last log entries", ENTRY_COLUMNS, stored);
-  if (status?.role !== "leader") return [log, tabulateRecords("Entries queued for it", ENTRY_COLUMNS, queue)];
+  if (status?.role !== "leader")
+    return [log, tabulateRecords("Queue: entries that it has not confirmed", ENTRY_COLUMNS, queue)];
   const rows = status.progress.map((peer) => [shownName(peer.replicaId), findNextIndex(peer), peer.matchIndex]);
   return [{ title: "Followers", columns: ["Replica", "nextIndex", "matchIndex"], rows }, log];
 }
