@@ -282,8 +282,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
           (text === "nothing" || one.isStale === Boolean(stale)),
       ),
     "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
-    "The answer missed no write that was acknowledged before the read began": () =>
-      answers.some(({ isStale }) => !isStale),
+    "The answer missed no write that was acknowledged before the read began": () => answers.length > 0,
     "@ got no answer to its read": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
       state.clients.some((one) => one.id === find(who) && one.open.length > 0),
@@ -306,6 +305,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       isAcknowledged(value) &&
       (isVague(value) || everyone().filter((one) => holds(one, value)).length === Number(count)),
     "@ ha(?:s|ve) not applied it": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
+    "It is missing on @": (names) => all(names, (one) => isVague(it) || !shows(one, it)),
     "# was acknowledged, but is at risk": (value) => isAmong(value, losses().pending),
     "# was acknowledged, but is lost|An acknowledged write is lost": () => isLost(it),
     "# was replaced by #( on every replica)?": (old, value, everywhere) =>

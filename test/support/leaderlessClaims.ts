@@ -106,6 +106,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
       ),
   ],
   [/^Other replicas hold missed writes and deliver them later \(hinted handoff\)$/, (t) => settings(t).hintedHandoff],
+  [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.peerDisk?.hints.length === 0)],
   [/^The replicas periodically compare their data \(anti-entropy\)$/, (t) => settings(t).antiEntropy],
   [/^A stale product is repaired when a client reads it \(read repair\)$/, (t) => settings(t).readRepair !== "off"],
   [

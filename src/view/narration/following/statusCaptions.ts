@@ -98,7 +98,10 @@ function describeDelay(context: CaptionContext, { holders, version }: ItemWrite)
     ({ to, obstacle, versions }) =>
       obstacle === undefined && behind.some((id) => id === to) && includesVersion(versions, version),
   );
-  const missing = `${nameReplicas(behind)} ${hasOrHave(behind)} not applied it.`;
+  // A replica that lacks the write may have applied it before it lost its disk.
+  const missing = behind.some((id) => holders.includes(id))
+    ? `${nameReplicas(behind)} ${hasOrHave(behind)} not applied it.`
+    : `It is missing on ${nameReplicas(behind)}.`;
   return [
     ...describeUnreachable(context, sources.length > 0 ? behind : holders, ids),
     describeMissingLeader(context),

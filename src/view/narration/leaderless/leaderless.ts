@@ -127,16 +127,25 @@ function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvai
   };
 }
 
-/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-function describeRepair({ config, health }: StoryContext): string {
-  if (health.total === 1) return "No other replica could take writes meanwhile.";
-  const { antiEntropy, hintedHandoff, readRepair } = leaderlessConfigOf(config);
-  if (hintedHandoff) return "Other replicas hold missed writes and deliver them later (hinted handoff).";
+function describeBackgroundRepair(config: StoryContext["config"]): string {
+  const { antiEntropy, readRepair } = leaderlessConfigOf(config);
   if (antiEntropy)
     return describeDelayedRepair(config) ?? "The replicas periodically compare their data (anti-entropy).";
   return readRepair === "off"
     ? "Missed writes are not repaired automatically."
     : "A stale product is repaired when a client reads it (read repair).";
+}
+
+/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
+function describeRepair({ config, health, facts }: StoryContext): string {
+  if (health.total === 1) return "No other replica could take writes meanwhile.";
+  if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
+  // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
+  const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
+  const isAllUp = health.alive.length === health.total && facts.cuts.length === 0 && health.alive.every(isResponsive);
+  return isAllUp && !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
+    ? `No hint is waiting. ${describeBackgroundRepair(config)}`
+    : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
 
 /** The story when some replicas are unavailable or some clients cannot write, while others still can. */

@@ -65,7 +65,7 @@ describe("the captions of a followed write", () => {
       [
         "c1 waits for €10 to be acknowledged. r1 needs 3 of 3 copies to acknowledge a write. r3 is down. The write is only on r1 and r2.",
         "c1 stops waiting for €10. The client cannot know whether it took effect. The write is only on r1 and r2.",
-        "The outcome of €10 is unknown to c1. The write is only on r1 and r2. r3 is down. r3 has not applied it.",
+        "The outcome of €10 is unknown to c1. The write is only on r1 and r2. r3 is down. It is missing on r3.",
       ]
     `);
   });
@@ -96,7 +96,7 @@ describe("the captions of a followed write", () => {
     await walk.read(1);
     expect([restarted, ...(await walk.stepUntil())]).toMatchInlineSnapshot(`
       [
-        "You restarted r3. €10 is acknowledged, and on 2 of 3 replicas. r3 has not applied it. A read can repair that.",
+        "You restarted r3. €10 is acknowledged, and on 2 of 3 replicas. It is missing on r3. A read can repair that.",
         "c1 sends a read to r1. There is no leader, so r1 is to coordinate this read.",
         "r1 asks r2 and r3 for the current version. Its own copy may be stale.",
         "r3 answers r1 with €129.90. That is what its own store holds.",

@@ -33,6 +33,17 @@ describe.each([undefined, { count: 4, machines: 4 }])("Cassandra's story with th
   });
 });
 
+it("promises no hints to a replica that has lost its disk", () => {
+  const cluster = { mode: "leaderless", leaderless: { antiEntropy: false } } as const;
+  const narrated = new NarratedRun(configOfSetup({ cluster, workload: { writesPerSecond: 6 } }));
+  narrated.storyAfter(seconds(2));
+  narrated.give({ kind: "wipe", replicaId: replicaId(2) });
+  expect(narrated.storyAfter(seconds(5))).toMatchObject({
+    sentence: "r2 is missing some writes.",
+    reason: "No hint is waiting. A stale product is repaired when a client reads it (read repair).",
+  });
+});
+
 it("says that a client moves to another replica only if clients do not rotate", () => {
   expect(tellCrash(undefined)[0]).toContain("hinted handoff");
   expect(tellCrash(undefined, { rotatingClients: false })[0]).toContain("another replica");
