@@ -21,14 +21,16 @@ interface CachedEvaluation {
 const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
 
 /** Returns a key that changes whenever the replica's search results could change. */
-function buildCacheKey({ config, queue }: ClusterView, { id, incarnation, status }: Member): string {
+function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member): string {
   const { searchableIndex, digest } = status.refresh ?? { searchableIndex: status.lastApplied, digest: status.digest };
   const { searchIndex } = config.cluster;
   const isRebuilding = status.indexRebuild !== undefined;
-  // Until the replica has processed a new setting, it searches with the old one.
-  const mayLackSetting =
-    status.inboxDepth > 0 || queue.unordered().some(({ kind, to }) => kind === "replica" && to === id);
-  return JSON.stringify([incarnation, searchableIndex, digest, isRebuilding, mayLackSetting, searchIndex]);
+  return JSON.stringify([incarnation, searchableIndex, digest, isRebuilding, searchIndex]);
+}
+
+/** True while the replica has inputs to process. One may be a new setting, which the cache key already has. */
+function mayLackSetting({ queue }: ClusterView, { id, status }: Member): boolean {
+  return status.inboxDepth > 0 || queue.unordered().some(({ kind, to }) => kind === "replica" && to === id);
 }
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */
@@ -39,7 +41,7 @@ async function evaluateReplica(run: AnyHostedRun, member: Member, question: Inde
   const before = ofRun.get(member.id);
   if (before?.standing === standing) return before.examined;
   const examined = await run.look(member.id, "examine", question, run.isExact);
-  ofRun.set(member.id, { standing, examined });
+  if (!mayLackSetting(run.state, member)) ofRun.set(member.id, { standing, examined });
   return examined;
 }
 

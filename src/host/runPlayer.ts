@@ -117,6 +117,11 @@ export class RunPlayer {
     if (run.indexing !== undefined) this.#scheduleIdleWork();
   }
 
+  /** True if the run is paused, rather than waiting for an index, and no lesson or puzzle controls its time. */
+  get isPausedFreely(): boolean {
+    return !this.#playing && this.limit === NEVER;
+  }
+
   /** The state of playback, as a frame reports it. */
   status(): Pick<Frame, "playing" | "playbackRate" | "reachedRate" | "failure"> {
     const playing = this.#isMoving();

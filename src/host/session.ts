@@ -7,7 +7,7 @@
 import type { ReplicaId } from "../base/ids.ts";
 import { lazyModule } from "../base/lazyModules.ts";
 import { SerialQueue } from "../base/serialQueue.ts";
-import { earlier, type Micros, NEVER, seconds } from "../base/units.ts";
+import { after, earlier, type Micros, micros, NEVER, seconds } from "../base/units.ts";
 import { freeOtherIndexes } from "../model/cluster/indexBuilding.ts";
 import { capturePosition } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
@@ -323,7 +323,11 @@ export class HostedSession implements ControllableSession {
         return rejectCommand("Another run is being computed. Wait, or cancel it.");
       const take = async () => {
         const outcome = await run.command(command, () => travel.commanded(run), shard);
-        if (outcome.taken) travel.follow(run.inputs().inputs, outcome.recorded.at);
+        if (!outcome.taken) return outcome;
+        const { at } = outcome.recorded;
+        travel.follow(run.inputs().inputs, at);
+        // Replicas learn of an index in events of this instant. Until then, the recall table and previews would ignore it.
+        if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(after(at, micros(1)));
         return outcome;
       };
       const outcome = this.#player.failure === undefined ? await this.#player.guard(run, take) : undefined;

@@ -61,6 +61,7 @@ function reportCase({ name, setup }: DrillCase, runs: readonly DrillMeasurement[
   return [
     report("a result in every cell", "s", "firstResultsSeconds", hasBudget ? "at most 3" : ""),
     report("complete", "s", "seconds", hasBudget ? "at most 10" : ""),
+    report("CPU time", "s", "cpuSeconds"),
     ...(isUnsharded ? suggestions : []),
     report("longest frame", "ms", "longestFrameMs"),
     report("added memory at the peak", "MB", "addedMegabytes"),

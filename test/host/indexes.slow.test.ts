@@ -158,13 +158,25 @@ describe("the index report", () => {
     session.close();
   });
 
-  it("does not keep a report from before the replicas had the new setting", async () => {
+  it("shows a new index at once while the run is paused", async () => {
     const session = await opened(undefined);
     await session.command({ kind: "setSearchIndex", index: NARROW });
-    await session.ask("indexReport");
-    await session.seek(micros(seconds(3) + 1));
     const { replicas } = await session.ask("indexReport");
     expect(replicas.map(({ index }) => index?.living)).toEqual([240, 240, 240]);
+    await session.play();
+    await session.command({ kind: "setSearchIndex", index: { ...NARROW, m: 8 } });
+    expect((await session.pull()).playing).toBe(true);
+    session.close();
+  });
+
+  it("does not keep a report from before a replica had the new setting", async () => {
+    const session = await opened(undefined);
+    await session.command({ kind: "pause", replicaId: r2, lasts: seconds(0.05) });
+    await session.command({ kind: "setSearchIndex", index: NARROW });
+    const readSizes = async () => (await session.ask("indexReport")).replicas.map(({ index }) => index?.living);
+    expect(await readSizes()).toEqual([240, undefined, 240]);
+    await session.runTo(seconds(3.1));
+    expect(await readSizes()).toEqual([240, 240, 240]);
     session.close();
   });
 

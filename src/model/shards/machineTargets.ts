@@ -51,11 +51,14 @@ function pickRandomMachine(
 }
 
 /** For each shard, the machine on which its leader runs; undefined if the shard has no leader. */
-export function leaderMachinesOf({ clusters, state: { table } }: ShardedWorld): LeaderMachines {
-  return clusters.map((cluster, shard) => {
-    const leader = liveLeader(cluster);
-    return leader && machinesOfShard(table, shard)[slotOf(leader.id)];
-  });
+export function leaderMachinesOf(sharded: ShardedWorld): LeaderMachines {
+  return sharded.clusters.map((_, shard) => findLeaderMachine(sharded, shard));
+}
+
+export function findLeaderMachine({ clusters, state: { table } }: ShardedWorld, shard: number): MachineId | undefined {
+  const cluster = clusters[shard];
+  const leader = cluster && liveLeader(cluster);
+  return leader && machinesOfShard(table, shard)[slotOf(leader.id)];
 }
 
 /** The machine for a command that is aimed at the leader. `was` is the machine that it hit when the user gave it. */

@@ -4,11 +4,9 @@
  */
 
 import { formatClock } from "../../base/formatTime.ts";
-import { after, type Micros, micros } from "../../base/units.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { formatRoutedCommandName } from "../narration/shards/shardedEventText.ts";
-import { isLessonOpen } from "../store/lessons/lessonProgress.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { replicaLimitError } from "../store/membership/membershipView.ts";
 import { type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
@@ -78,18 +76,7 @@ async function sendAndRecord(
     search: search.sent !== undefined && search.sent.at > at ? { ...search, sent: undefined } : search,
   }));
   notifyAfterCommand(services, given, currentBranch.name, says);
-  if (command.kind === "setSearchIndex") await deliverToReplicas(services, at);
   return outcome;
-}
-
-/**
- * Replicas learn of a setting in events of the command's own instant, which a paused run has yet to process. Passing
- * that instant lets the recall table and the previews, which ask the replicas, show the setting's effect at once.
- */
-async function deliverToReplicas({ store, frames, session }: AppServices, at: Micros): Promise<void> {
-  const state = store.getState();
-  if ((frames.latest ?? state).playing || isLessonOpen(state) || isPuzzleOpen(state)) return;
-  await session.seek(after(at, micros(1)));
 }
 
 /** Tells the user that a new branch has started or, once per run, that the script continues. `says` is a prefix. */

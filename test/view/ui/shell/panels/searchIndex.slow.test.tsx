@@ -1,6 +1,6 @@
 // Tests the HNSW settings, the recall report and the search path diagram.
 
-import { act, cleanup, screen, waitFor, within } from "@testing-library/react";
+import { act, cleanup, screen, within } from "@testing-library/react";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
@@ -80,12 +80,6 @@ describe("the search index", () => {
     await app.emit(indexed());
     await app.user.click(section.getByRole("button", { name: "Exact" }));
     expect(app.session.commands.at(-1)).toEqual({ kind: "setSearchIndex", index: undefined });
-  });
-
-  it("lets the replicas of a paused run process the change", async () => {
-    const { app, section } = await settingsOf({ ...healthyTrio, playing: false });
-    await app.user.click(section.getByRole("button", { name: "HNSW" }));
-    await waitFor(() => expect(app.session.sought).toEqual([healthyTrio.virtualNow + 1]));
   });
 
   it("validates its parameters", async () => {
