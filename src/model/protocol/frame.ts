@@ -203,6 +203,8 @@ export interface ClientFrame {
   readonly clientId: ClientId;
   /** The replica that the client is near; the page draws it there. */
   readonly home: ReplicaId;
+  /** The name of the client's region. The client stays there, even if its replica leaves and `home` lies elsewhere. */
+  readonly region?: string;
   /** The replica that the client believes to be the leader. */
   readonly believedLeader: ReplicaId;
   /** The replica that gets the client's next read, unless the read policy requires the leader. */

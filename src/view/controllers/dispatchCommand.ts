@@ -33,7 +33,7 @@ type DispatchOptions = NonNullable<Parameters<typeof tryCommand>[2]> & {
 function choosePlaybackRate(services: AppServices, { isReal, isSlow }: DispatchOptions) {
   const { playbackRate } = services.store.getState();
   if (isSlow === true && playbackRate > 2 * SLOW_RATE) {
-    return { next: SLOW_RATE, says: "Playing in slow motion. At real speed this takes only a moment." };
+    return { next: SLOW_RATE, says: "Switched to slow motion. At real speed this takes only a moment." };
   }
   if (isReal !== true || getRateToRestore(services) === undefined) return undefined;
   const why = playbackRate < REAL_RATE ? " This would take too long in slow motion." : "";

@@ -68,14 +68,20 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, 
 }
 
 function summarizeClient(
-  { clientId, home, writesTo, openWrite, missed }: ClientFrame,
+  { clientId, home, region, writesTo, openWrite, missed }: ClientFrame,
   { replicas, cuts, config }: Frame,
 ): ClientSummary {
   const isSilent = (id: ReplicaId) =>
     !isConnected(cuts, clientId, id) || replicas.some(({ replicaId, alive }) => replicaId === id && !alive);
   // A client that has nothing to write waits for nobody.
   const writes = openWrite !== undefined || config.workload.writesPerSecond > 0;
-  return { clientId, home, strandedAt: writes ? writesTo.find(isSilent) : undefined, missed };
+  return {
+    clientId,
+    home,
+    ...(region !== undefined && { region }),
+    strandedAt: writes ? writesTo.find(isSilent) : undefined,
+    missed,
+  };
 }
 
 function summaries(before: readonly ReplicaSummary[], frame: Frame): readonly ReplicaSummary[] {

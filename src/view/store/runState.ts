@@ -97,6 +97,7 @@ export interface ClientSummary {
   readonly clientId: ClientId;
   /** The replica beside which the client is drawn, and which it asks first. */
   readonly home: ReplicaId;
+  readonly region?: string;
   /** The replica to which the client sends its writes, if it is down or unreachable; undefined when writes arrive. */
   readonly strandedAt: ReplicaId | undefined;
   /** A write by this client that its last answer did not contain; undefined when nothing was missing. */

@@ -27,6 +27,8 @@ const MIN_DISTANCE = 20;
 const LENGTH = 230;
 const WIDEST = Math.PI / 2;
 const STEPS = 24;
+/** An arc that passes no replica within this distance would not show what it measures. */
+const MAX_GAP = 60;
 
 /**
  * The arc counts as touching a replica within this distance, since replicas of one region are not exactly equidistant.
@@ -39,8 +41,8 @@ function touchesReplica({ replicas, sizes }: StageLayout, centre: Point, radius:
 }
 
 /**
- * The arc that shows how long writes of `leader` wait; undefined without a map, or if it would touch no replica. With a
- * controller, writes wait for all of `awaited` instead of the nearest replicas.
+ * The arc that shows how long writes of `leader` wait; undefined without a map, or if it would touch no replica, cross
+ * a label or leave the stage. With a controller, writes wait for all of `awaited` instead of the nearest replicas.
  */
 export function layoutQuorumArc(
   layout: StageLayout,
@@ -85,19 +87,23 @@ function labelCentre(end: Point, width: number, onwards: Point): Point {
 }
 
 function costOf(
-  { taken, replicas, regions }: StageLayout,
+  { taken, replicas, regions, sizes }: StageLayout,
   points: readonly Point[],
   label: Point,
   width: number,
 ): number {
   const box = boxCentredAt(label, { width, height: 22 });
   if (!isBoxFree(box, taken)) return COST.hidden;
+  const obstacles = { ...taken, walls: [], discs: [] };
+  if (points.some((point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), obstacles))) return COST.hidden;
+  const measureGap = (point: Point): number => Math.min(...replicas.map((replica) => distance(replica, point)));
+  if (points.every((point) => measureGap(point) > sizes.reach + MAX_GAP)) return COST.hidden;
   const covered = points.filter(
     (point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), { ...taken, walls: [] }),
   );
   // Prefer an arc close to a replica.
   const middle = points[STEPS / 2] ?? label;
-  const nearest = Math.min(...replicas.map((replica) => distance(replica, middle)));
+  const nearest = measureGap(middle);
   const borders = regions.filter((region) => overlapArea(region.box, box) > 0 && !encloses(region.box, box));
   return (
     (covered.length + borders.length) * COST.covered + countLinksUnder(box, taken) * COST.link + nearest * COST.far

@@ -133,12 +133,18 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageI
   return {
     ring,
     outside: listNonVoters(frame, ring),
-    // A removed replica's client moves straight to the position it will have after that replica has left.
-    clients: frame.clients.map((client) => ({
-      clientId: client.clientId,
-      home: ring.find((id) => id >= client.home) ?? ring[0] ?? client.home,
-      fallback: findFallback(frame, client),
-    })),
+    clients: frame.clients.map((client) => {
+      // A removed replica's client moves straight to the position it will have after that replica has left.
+      const next = ring.find((id) => id >= client.home) ?? ring[0] ?? client.home;
+      // It stays in its region, even if the replica that it now uses is in another.
+      const near = regions.find(({ name }) => name === client.region)?.replicas ?? [];
+      const home = near.includes(next) ? next : (near[0] ?? next);
+      return {
+        clientId: client.clientId,
+        home,
+        fallback: home === next ? findFallback(frame, client) : client.readsAt,
+      };
+    }),
     groups: frame.groups,
     regions,
     scope,

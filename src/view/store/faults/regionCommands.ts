@@ -62,7 +62,11 @@ export function listIsolateCommands(state: RegionState, region: Region): readonl
   if (outside.length === 0 || isRegionIsolated(state, region)) return [];
   const own: readonly Address[] = [
     ...inside.map(({ replicaId }) => replicaId),
-    ...state.clients.filter(({ home }) => region.replicas.includes(home)).map(({ clientId }) => clientId),
+    ...state.clients
+      .filter((client) =>
+        client.region === undefined ? region.replicas.includes(client.home) : client.region === region.name,
+      )
+      .map(({ clientId }) => clientId),
     ...listControllerMachines(state, region).map(({ address }) => address),
   ];
   const others = (state.groups ?? []).map((group) => group.filter((address) => !own.includes(address)));

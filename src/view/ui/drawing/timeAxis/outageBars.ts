@@ -18,6 +18,8 @@ const MAX_SHARD_LINES = 8;
 export interface OutageBar extends Pick<TimelineOutage, "from" | "to" | "figure" | "isSlow"> {
   /** For example " for c1" or " in shard A". Empty if the outage affects everyone. */
   readonly scope: string;
+  /** True if the bar joins the outages of several shards, each of which may be shorter. */
+  readonly isJoined?: true;
 }
 
 export interface OutageBars extends Pick<OutageHistory, "omitted" | "knownUntil"> {
@@ -38,36 +40,41 @@ function nameClients({ clients, isOneWait }: TimelineOutage, clientCount: number
   return ` for ${clients.length > MAX_NAMES ? plural(clients.length, "client") : formatNames(clients)}`;
 }
 
-function nameShards({ from, to, isOneWait }: TimelineOutage, byShard: OutageHistory["byShard"]): string {
+function listShards({ from, to, isOneWait }: TimelineOutage, byShard: OutageHistory["byShard"]): readonly string[] {
   const isPart = (part: TimelineOutage) =>
     part.isOneWait === isOneWait && part.from >= from && (to === undefined || part.from < to);
-  const names = byShard.flatMap((outages, shard) => (outages.some(isPart) ? shardName(shard) : []));
+  return byShard.flatMap((outages, shard) => (outages.some(isPart) ? shardName(shard) : []));
+}
+
+function nameShards(names: readonly string[]): string {
   if (names.length === 0) return "";
   if (names.length > MAX_NAMES) return ` across ${names.length} shards`;
   return ` in ${names.length === 1 ? "shard" : "shards"} ${formatList(names)}`;
 }
 
 export function buildOutageBars(history: OutageHistory, clientCount: number): OutageBars {
-  const toBar = (outage: TimelineOutage, shards: string): OutageBar => ({
+  const toBar = (outage: TimelineOutage, shards: readonly string[]): OutageBar => ({
     from: outage.from,
     to: outage.to,
     ...(outage.figure !== undefined && { figure: outage.figure }),
     ...(outage.isSlow && { isSlow: true }),
-    scope: `${nameClients(outage, clientCount)}${shards}`,
+    ...(shards.length > 1 && { isJoined: true }),
+    scope: `${nameClients(outage, clientCount)}${nameShards(shards)}`,
   });
   return {
     ...history,
-    overall: history.overall.map((outage) => toBar(outage, nameShards(outage, history.byShard))),
-    byShard: history.byShard.map((outages) => outages.map((outage) => toBar(outage, ""))),
+    overall: history.overall.map((outage) => toBar(outage, listShards(outage, history.byShard))),
+    byShard: history.byShard.map((outages) => outages.map((outage) => toBar(outage, []))),
   };
 }
 
 /** A bar's labels, longest first. An ongoing outage is measured up to `end`. */
 export function listOutageLabels(
-  { from, to, scope, figure, isSlow }: OutageBar,
+  { from, to, scope, figure, isSlow, isJoined }: OutageBar,
   end: number,
 ): readonly [string, ...string[]] {
-  const length = figure === "" ? "" : `, ${figure ?? formatDuration((to ?? end) - from)}`;
+  const measured = `${formatDuration((to ?? end) - from)}${isJoined ? " overall" : ""}`;
+  const length = figure === "" ? "" : `, ${figure ?? measured}`;
   if (isSlow) return [`slow writes${scope}${length}`, "slow writes", "slow"];
   const brief = figure ? `outage${length}` : "write outage";
   return [`write outage${scope}${length}`, `outage${scope}${length}`, brief, figure || "outage"];

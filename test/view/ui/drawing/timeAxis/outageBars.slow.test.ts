@@ -75,7 +75,7 @@ it("shows which shards have an outage, and only its own in an open shard", async
     shards: { count: 6, machines: 6, zones: 3 },
     actions: [{ at: "2s", do: "isolate", zone: "a" }],
   });
-  expect(labels().at(-1)).toBe("write outage in shards A, B, C and F, 12 s");
+  expect(labels().at(-1)).toBe("write outage in shards A, B, C and F, 12 s overall");
   expect(describeOutagesAt(bars(), seconds(10), END).map((line) => line.slice(0, 7))).toEqual([
     "Shard A",
     "Shard B",
