@@ -10,6 +10,7 @@ import type { ReplicaHost } from "../../src/host/replicaHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
+import { replay } from "../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
@@ -166,6 +167,19 @@ describe("the index report", () => {
     await session.play();
     await session.command({ kind: "setSearchIndex", index: { ...NARROW, m: 8 } });
     expect((await session.pull()).playing).toBe(true);
+    session.close();
+  });
+
+  it("keeps the run hash when it delivers an index, and does not move a run that a lesson holds", async () => {
+    const session = await opened(undefined);
+    await session.command({ kind: "setSearchIndex", index: NARROW });
+    const { inputs, at } = await session.inputs();
+    expect(at).toBe(seconds(3) + 1);
+    const replayed = replay(inputs, datasetByName(inputs.config.workload.dataset), at);
+    expect((await session.pull()).runHash).toBe(replayed.hash());
+    await session.hold(seconds(9));
+    await session.command({ kind: "setSearchIndex", index: undefined });
+    expect((await session.inputs()).at).toBe(at);
     session.close();
   });
 

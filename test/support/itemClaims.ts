@@ -35,10 +35,11 @@ function writtenPrice(operation: Operation): string {
 const VALUE = "(€[\\d.]*\\d(?: v\\d+)?|[Tt]he delete|nothing)";
 const NAMES = "(\\d replicas|[rmc]\\d(?:(?:, | and )[rmc]\\d)*)";
 const ANSWER = "(€.*\\d|nothing|\\d siblings)";
+const READ = new RegExp(`^${NAMES} read ${ANSWER} (?:from|through) ${NAMES}`);
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|Only writes acknowledged|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);
@@ -62,6 +63,9 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       sent: effects.filter((one): one is (typeof last.sent)[number] => "message" in one),
     };
   };
+  let hasDelete = false;
+  /** The caption that is being checked. */
+  let whole = "";
   addObserver(state, {
     replica: (actor, { effects }, flight) => {
       note(actor, effects, flight);
@@ -71,14 +75,20 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     },
     client: (actor, { effects, at }, flight) => {
       note(actor, effects, flight);
-      for (const { message } of last.sent)
+      for (const { message } of last.sent) {
         if (message.kind === "readRequest" && !asked.has(message.requestId)) asked.set(message.requestId, at);
+        if (message.kind === "writeRequest" && isOwn(message)) hasDelete ||= message.operation.kind === "delete";
+      }
       const reply = flight?.message;
       if (reply?.kind !== "clientReply" || reply.answer.kind !== "answered" || reply.answer.answer.kind !== "item")
         return;
       const { item } = reply.answer.answer;
       const earlier = acknowledged.filter((one) => one.at <= (asked.get(reply.requestId) ?? 0));
-      const isStale = item === undefined || earlier.some(({ version }) => compareVersions(version, item.version) > 0);
+      // An empty answer has no version, so any delete may explain it.
+      const isStale =
+        item === undefined
+          ? earlier.length > 0 && !hasDelete
+          : earlier.some(({ version }) => compareVersions(version, item.version) > 0);
       answers.push({ client: actor, by: reply.answer.answeredBy, prices: carried(reply), isStale });
     },
     fact: ({ fact, at }) => {
@@ -146,6 +156,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     /siblings/.test(text)
       ? prices.length >= Number(text[0])
       : text.split(" and ").every((one) => prices.includes(parsePrice(one)));
+  const listAnswers = (client: string, text: string, by: string) =>
+    answers.filter((one) => one.client === find(client) && one.by === find(by) && agrees(one.prices, text));
   const sends = (from: string, to: string, fits: (message: Message) => boolean = () => true) =>
     last.actor === find(from) && all(to, (one) => last.sent.some((sent) => sent.to === one && fits(sent.message)));
   const carries = (value: string) => (message: Message) => carried(message).includes(parsePrice(value));
@@ -274,15 +286,12 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     "@ is paused or busy, so any reply has to wait": (who) =>
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
     "@ read % (?:from|through) @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
-      answers.some(
-        (one) =>
-          one.client === find(client) &&
-          one.by === find(by) &&
-          agrees(one.prices, text) &&
-          (text === "nothing" || one.isStale === Boolean(stale)),
-      ),
+      listAnswers(client, text, by).some(({ isStale }) => text === "nothing" || isStale === Boolean(stale)),
     "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
-    "The answer missed no write that was acknowledged before the read began": () => answers.length > 0,
+    "The answer is not stale": () => {
+      const [, client = "", text = "", by = ""] = READ.exec(whole) ?? [];
+      return listAnswers(client, text, by).some(({ isStale }) => !isStale);
+    },
     "@ got no answer to its read": () => asked.size > answers.length,
     "@ waits for (?:the answer to its read|a replica that takes .+)": (who) =>
       state.clients.some((one) => one.id === find(who) && one.open.length > 0),
@@ -367,6 +376,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       }),
     ],
     listFalseClaims(caption: string): string[] {
+      whole = caption;
       it = new RegExp(VALUE).exec(caption)?.[0] ?? "";
       return caption.split(/(?<=\.) /).flatMap((sentence) => {
         const claim = patterns.find(({ pattern }) => pattern.test(sentence));

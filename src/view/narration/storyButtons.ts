@@ -2,10 +2,11 @@
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
-import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../names/shownNames.ts";
+import { isClientInRegion } from "../store/clusterSelectors.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
@@ -84,12 +85,9 @@ export function createIsolateButton(replicaId: ReplicaId, clients: readonly Clie
 }
 
 /** Isolates a region's replicas together with their clients. */
-export function createIsolateRegionButton(
-  replicas: readonly ReplicaId[],
-  clients: readonly ClientSummary[],
-): StoryButton {
-  const shops = clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId);
-  return createRealTimeButton("Isolate that region", { kind: "partition", groups: [[...replicas, ...shops]] });
+export function createIsolateRegionButton(region: Region, clients: readonly ClientSummary[]): StoryButton {
+  const shops = clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId);
+  return createRealTimeButton("Isolate that region", { kind: "partition", groups: [[...region.replicas, ...shops]] });
 }
 
 /** Makes every write wait for a majority of replicas. */

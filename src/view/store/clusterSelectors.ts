@@ -4,7 +4,7 @@
 
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/config/clusterTraits.ts";
-import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import {
   allowsUncleanElection,
   effectiveReadPolicy,
@@ -16,7 +16,7 @@ import {
   findSmallestQuorum,
   keepsWritesOnFailover,
 } from "../../model/protocol/replication/quorumRules.ts";
-import type { ReplicaSummary, RunState } from "./runState.ts";
+import type { ClientSummary, ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */
 export function findLeaders(replicas: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
@@ -56,6 +56,11 @@ export interface ConnectivityState extends Pick<RunState, "cuts"> {
 /** True when the link between `a` and `b` carries messages both ways. */
 export function isConnected(cuts: RunState["cuts"], a: Address, b: Address): boolean {
   return !cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+}
+
+/** A client without a region of its own is in that of the replica that it uses. */
+export function isClientInRegion(client: ClientSummary, { name, replicas }: Region): boolean {
+  return client.region === undefined ? replicas.includes(client.home) : client.region === name;
 }
 
 /** Live replicas that can exchange messages with `from`, including `from` itself. */

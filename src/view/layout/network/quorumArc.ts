@@ -26,6 +26,8 @@ const MIN_DISTANCE = 20;
 /** Length of the arc, and the largest part of a circle that it may cover. */
 const LENGTH = 230;
 const WIDEST = Math.PI / 2;
+/** Where the whole arc has no room, these shorter ones are tried in turn. */
+const LENGTH_SHARES = [1, 1 / 2, 1 / 4];
 const STEPS = 24;
 /** An arc that passes no replica within this distance would not show what it measures. */
 const MAX_GAP = 60;
@@ -60,21 +62,25 @@ export function layoutQuorumArc(
     return undefined;
   const radius = sizes.reach + sizes.linkGap + waits * scale;
   if (!touchesReplica(layout, centre, radius)) return undefined;
-  const span = Math.min(WIDEST, LENGTH / radius);
   const at = (angle: number): Point => ({
     x: centre.x + radius * Math.cos(angle),
     y: centre.y + radius * Math.sin(angle),
   });
-  const arcs = Array.from({ length: 72 }, (_, step) => (step * Math.PI) / 36).flatMap((start) =>
-    [start, start + span].map((end): QuorumArc & { readonly cost: number } => {
-      const label = labelCentre(at(end), labelWidth, end === start ? at(start - 0.1) : at(end + 0.1));
-      const points = Array.from({ length: STEPS + 1 }, (_, part) => at(start + (span * part) / STEPS));
-      const arc = { copies, waits, radius, from: at(start), to: at(start + span), label };
-      return { ...arc, cost: costOf(layout, points, label, labelWidth) };
-    }),
-  );
-  const { cost, ...best } = arcs.reduce((least, next) => (next.cost < least.cost ? next : least));
-  return cost < COST.hidden ? best : undefined;
+  const starts = Array.from({ length: 72 }, (_, step) => (step * Math.PI) / 36);
+  for (const share of LENGTH_SHARES) {
+    const span = share * Math.min(WIDEST, LENGTH / radius);
+    const arcs = starts.flatMap((start) =>
+      [start, start + span].map((end): QuorumArc & { readonly cost: number } => {
+        const label = labelCentre(at(end), labelWidth, end === start ? at(start - 0.1) : at(end + 0.1));
+        const points = Array.from({ length: STEPS + 1 }, (_, part) => at(start + (span * part) / STEPS));
+        const arc = { copies, waits, radius, from: at(start), to: at(start + span), label };
+        return { ...arc, cost: costOf(layout, points, label, labelWidth) };
+      }),
+    );
+    const { cost, ...best } = arcs.reduce((least, next) => (next.cost < least.cost ? next : least));
+    if (cost < COST.hidden) return best;
+  }
+  return undefined;
 }
 
 const COST = { hidden: 4e3, covered: 300, link: 120, far: 0.4 };

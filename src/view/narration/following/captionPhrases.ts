@@ -110,5 +110,5 @@ export function narrateRead(operation: ItemRead): Story {
       repair,
     );
   if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
-  return createCaption(`${read}.`, "The answer missed no write that was acknowledged before the read began.");
+  return createCaption(`${read}.`, "The answer is not stale.", "Only writes acknowledged before the read count.");
 }

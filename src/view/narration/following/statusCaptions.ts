@@ -99,7 +99,7 @@ function describeDelay(context: CaptionContext, { holders, version }: ItemWrite)
       obstacle === undefined && behind.some((id) => id === to) && includesVersion(versions, version),
   );
   // A replica that lacks the write may have applied it before it lost its disk.
-  const missing = behind.some((id) => holders.includes(id))
+  const missing = behind.every((id) => holders.includes(id))
     ? `${nameReplicas(behind)} ${hasOrHave(behind)} not applied it.`
     : `It is missing on ${nameReplicas(behind)}.`;
   return [

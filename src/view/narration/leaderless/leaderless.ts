@@ -142,8 +142,9 @@ function describeRepair({ config, health, facts }: StoryContext): string {
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
   const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  const isAllUp = health.alive.length === health.total && facts.cuts.length === 0 && health.alive.every(isResponsive);
-  return isAllUp && !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
+  const isReachable = (replica: ReplicaSummary): boolean =>
+    isResponsive(replica) && findReachableReplicas(health, replica).length === health.total;
+  return !isKept && health.alive.some((replica) => replica.lag >= HINT_AFTER && isReachable(replica))
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
@@ -300,7 +301,7 @@ function narrateDisjointQuorums({ config, facts, past }: StoryContext): Story | 
         ? LESSON_SUGGESTION
         : {
             question: "What if a region is isolated?",
-            step: createIsolateRegionButton(region.replicas, facts.clients),
+            step: createIsolateRegionButton(region, facts.clients),
           }),
     };
   }

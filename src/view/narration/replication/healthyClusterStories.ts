@@ -121,7 +121,7 @@ function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId 
       ? capitalize(`${formatReplicaCount(replicasToAcknowledge(config))} are enough, and they are in one region.`)
       : `${who} needs a replica outside its own region to reach a quorum.`,
     question: "What if that region is isolated?",
-    step: createIsolateRegionButton(awaitedRegion.replicas, facts.clients),
+    step: createIsolateRegionButton(awaitedRegion, facts.clients),
   };
 }
 

@@ -3,7 +3,7 @@ import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import { type Command, createKillCommand } from "../../../model/protocol/commands.ts";
 import type { Region } from "../../../model/protocol/config/config.ts";
 import { listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
-import { isConnected } from "../clusterSelectors.ts";
+import { isClientInRegion, isConnected } from "../clusterSelectors.ts";
 import type { ReplicaSummary, RunState } from "../runState.ts";
 
 type RegionState = Pick<RunState, "replicas" | "clients" | "cuts" | "config"> &
@@ -62,11 +62,7 @@ export function listIsolateCommands(state: RegionState, region: Region): readonl
   if (outside.length === 0 || isRegionIsolated(state, region)) return [];
   const own: readonly Address[] = [
     ...inside.map(({ replicaId }) => replicaId),
-    ...state.clients
-      .filter((client) =>
-        client.region === undefined ? region.replicas.includes(client.home) : client.region === region.name,
-      )
-      .map(({ clientId }) => clientId),
+    ...state.clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId),
     ...listControllerMachines(state, region).map(({ address }) => address),
   ];
   const others = (state.groups ?? []).map((group) => group.filter((address) => !own.includes(address)));

@@ -217,6 +217,14 @@ describe("the map of regions", () => {
     const copy = present(copies[writeQuorum - 2], "the W-th copy");
     const edge = distance(present(leader, "the leader"), copy) - layout.sizes.reach - layout.sizes.linkGap;
     expect(present(arc, "an arc").radius).toBeCloseTo(edge, 0);
+    for (const size of stages.filter(({ width }) => width > 900)) {
+      const other = computeFullLayout(size, cast);
+      const { from, to } = present(layoutQuorumArc(other, config, replicaId(1), 136), `an arc at ${size.name}`);
+      for (const end of [from, to]) {
+        expect(distanceToBox(end, { x: 0, y: 0, ...size })).toBe(0);
+        expect(other.taken.boxes.filter((box) => distanceToBox(end, box) === 0)).toEqual([]);
+      }
+    }
     return undefined;
   });
 });

@@ -1,18 +1,37 @@
 import { expect, it } from "vitest";
+import { clientId, replicaIds } from "../../../../src/base/ids.ts";
+import { seconds } from "../../../../src/base/units.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
 import { buildStageInput } from "../../../../src/view/layout/stage/stageInput.ts";
-import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
+import { createIsolateRegionButton } from "../../../../src/view/narration/storyButtons.ts";
+import { listIsolateCommands } from "../../../../src/view/store/faults/regionCommands.ts";
+import { withCurrentMembers } from "../../../../src/view/store/membership/membershipView.ts";
+import { buildRegionPresets } from "../../../../src/view/ui/shell/partition/partitionSides.ts";
+import { NarratedRun } from "../../../support/narratedRun.ts";
+import { captureRunFrame } from "../../../support/narrationChecker.ts";
 
-it("keeps a client in its region when its replica has left, and links it to the replica that it uses", () => {
-  const { config, clients } = healthyTrio;
-  const regions = [
-    { name: "Virginia", replicas: [r1] },
-    { name: "Ireland", replicas: [r2, r3] },
-  ];
-  const moved = clients.map((client) => ({ ...client, home: r3, readsAt: r3, region: "Virginia" }));
-  const input = buildStageInput({
-    ...healthyTrio,
-    config: { ...config, cluster: { ...config.cluster, regions } },
-    clients: moved,
-  });
-  expect(input.clients[0]).toMatchObject({ home: r1, fallback: r3 });
+it("keeps a client in its region after its replica has left, on the stage and in every partition by region", () => {
+  const [r1, r2, r3, r4, r5] = replicaIds(5);
+  const [c2, c3] = [clientId(2), clientId(3)];
+  const ireland = { name: "Ireland", replicas: [r3, r4] };
+  const regions = [{ name: "Virginia", replicas: [r1, r2] }, ireland, { name: "Sydney", replicas: [r5] }];
+  const config = defaultRun(47);
+  const cluster = { ...config.cluster, replicaCount: 5, writeQuorum: 3, readQuorum: 3, regions };
+  const narrated = new NarratedRun({ ...config, cluster });
+  narrated.storyAfter(seconds(2));
+  narrated.give({ kind: "changeMembers", voters: [r1, r3, r4, r5] });
+  narrated.storyAfter(seconds(3));
+  narrated.give({ kind: "crash", replicaId: r2 });
+  narrated.storyAfter(seconds(3));
+
+  const state = narrated.store.getState();
+  expect(state.clients[1]).toMatchObject({ home: r3, region: "Virginia" });
+  const stage = buildStageInput(withCurrentMembers(captureRunFrame(narrated.run)));
+  expect(stage.clients[1]).toMatchObject({ home: r1, fallback: r3 });
+
+  const commands = [{ kind: "partition", groups: [[r3, r4, c3]] }];
+  expect(listIsolateCommands(state, ireland)).toEqual(commands);
+  expect(createIsolateRegionButton(ireland, state.clients).action).toMatchObject({ commands });
+  const [{ sides }] = buildRegionPresets(state, regions);
+  expect(sides.get(c2)).toBe(sides.get(r1));
 });

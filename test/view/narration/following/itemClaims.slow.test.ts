@@ -1,6 +1,6 @@
 // Follows a product through random writes, reads and faults, and checks everything that the page would say about it.
 import { describe, expect, it } from "vitest";
-import { clientId, replicaIds } from "../../../../src/base/ids.ts";
+import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { createItemOracle } from "../../../support/itemClaims.ts";
@@ -112,4 +112,18 @@ it("finds a wrong label, a false claim and an unknown sentence", async () => {
   await oracle.catchUp();
   expect(oracle.listWrongLabels(before)).toHaveLength(3);
   expect(oracle.listFalseClaims("r1 commits €1000. r2 is down. All is well.")).toHaveLength(3);
+});
+
+it("finds a stale answer that is called not stale", async () => {
+  const walk = await startWalk({ cluster: { replicas: 3, mode: "quorum", leader: "r1" } });
+  const oracle = await startOracle(walk);
+  await walk.give({ kind: "partition", groups: [[replicaId(3), clientId(3)]] });
+  await walk.write(1, 1_000);
+  await walk.stepUntil(/is acknowledged/);
+  await walk.read(3);
+  await walk.stepUntil(/which is stale/);
+  await oracle.catchUp();
+  expect(oracle.listFalseClaims("c3 read €129.90 from r3, which is stale. The answer is not stale.")).toEqual([
+    "false: The answer is not stale.",
+  ]);
 });

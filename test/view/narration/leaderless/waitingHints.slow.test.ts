@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { replicaId } from "../../../../src/base/ids.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { configOfSetup } from "../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../src/drill/drillTypes.ts";
@@ -38,10 +38,14 @@ it("promises no hints to a replica that has lost its disk", () => {
   const narrated = new NarratedRun(configOfSetup({ cluster, workload: { writesPerSecond: 6 } }));
   narrated.storyAfter(seconds(2));
   narrated.give({ kind: "wipe", replicaId: replicaId(2) });
-  expect(narrated.storyAfter(seconds(5))).toMatchObject({
+  const story = {
     sentence: "r2 is missing some writes.",
     reason: "No hint is waiting. A stale product is repaired when a client reads it (read repair).",
-  });
+  };
+  expect(narrated.storyAfter(seconds(5))).toMatchObject(story);
+  narrated.give({ kind: "cut", from: clientId(1), to: replicaId(3) });
+  expect(narrated.storyAfter(seconds(3))).toMatchObject(story);
+  expect(narrated.store.getState().cuts).not.toEqual([]);
 });
 
 it("says that a client moves to another replica only if clients do not rotate", () => {

@@ -68,13 +68,15 @@ export function buildOutageBars(history: OutageHistory, clientCount: number): Ou
   };
 }
 
-/** A bar's labels, longest first. An ongoing outage is measured up to `end`. */
-export function listOutageLabels(
-  { from, to, scope, figure, isSlow, isJoined }: OutageBar,
-  end: number,
-): readonly [string, ...string[]] {
-  const measured = `${formatDuration((to ?? end) - from)}${isJoined ? " overall" : ""}`;
-  const length = figure === "" ? "" : `, ${figure ?? measured}`;
+/** An ongoing outage is measured up to `end`. */
+function formatLength({ from, to, isJoined }: OutageBar, end: number): string {
+  return `${formatDuration((to ?? end) - from)}${isJoined ? " overall" : ""}`;
+}
+
+/** A bar's labels, longest first. */
+export function listOutageLabels(bar: OutageBar, end: number): readonly [string, ...string[]] {
+  const { scope, figure, isSlow } = bar;
+  const length = figure === "" ? "" : `, ${figure ?? formatLength(bar, end)}`;
   if (isSlow) return [`slow writes${scope}${length}`, "slow writes", "slow"];
   const brief = figure ? `outage${length}` : "write outage";
   return [`write outage${scope}${length}`, `outage${scope}${length}`, brief, figure || "outage"];
@@ -97,7 +99,7 @@ export function describeOutagesAt(
     const { from, to, scope, figure } = bar;
     const times = to === undefined ? `since ${formatClock(from)}` : `from ${formatClock(from)} to ${formatClock(to)}`;
     const subject = capitalize(`${prefix}${bar.isSlow ? "slow writes" : "write outage"}`);
-    return [`${subject}${scope} ${times} (${figure || formatDuration((to ?? end) - from)})`];
+    return [`${subject}${scope} ${times} (${figure || formatLength(bar, end)})`];
   };
   const lines = byShard.flatMap((bars, shard) => describe(bars, `Shard ${shardName(shard)}: `));
   return lines.length === 0 || lines.length > MAX_SHARD_LINES ? describe(overall, "") : lines;

@@ -6,7 +6,7 @@ import type { ControllerFrame } from "../../../../model/protocol/controller/cont
 import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { countVotesToElect } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { currentLeader } from "../../../store/clusterSelectors.ts";
+import { currentLeader, isClientInRegion } from "../../../store/clusterSelectors.ts";
 import { filterVoters } from "../../../store/membership/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../../../store/runState.ts";
 
@@ -167,9 +167,9 @@ export function buildRegionPresets(
   regions: readonly Region[],
   controllerRegion?: string,
 ): readonly PartitionPreset[] {
-  const groups = regions.map(({ replicas }): Address[] => [
-    ...replicas,
-    ...members.clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId),
+  const groups = regions.map((region): Address[] => [
+    ...region.replicas,
+    ...members.clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId),
   ]);
   // A controller without a region joins the last one. On a side of its own, it could not help any region.
   for (const part of listControllerParts(members.controller)) {

@@ -19,6 +19,7 @@ import {
   describeIndexCaveat,
 } from "../../../narration/leaderless/conflictRuleText.ts";
 import { findCommonNoun, nameConflictSides } from "../../../narration/leaderless/conflictText.ts";
+import { isClientInRegion } from "../../../store/clusterSelectors.ts";
 import { formatList, formatShortPrice } from "../../../store/format.ts";
 import { findConflictPrices } from "../../../store/leaderless/conflictPrices.ts";
 import { coordinatorHue } from "../../drawing/figures/coordinatorHues.ts";
@@ -127,7 +128,9 @@ function Columns({ compared, config }: { readonly compared: ConflictContext; rea
     ({ replicas }) => earlier !== undefined && replicas.includes(earlier.writer),
   );
   const shops = clients
-    .filter(({ clientId, home }) => clientId === earlier?.client || region?.replicas.includes(home) === true)
+    .filter(
+      (client) => client.clientId === earlier?.client || (region !== undefined && isClientInRegion(client, region)),
+    )
     .map(({ clientId }) => clientId)
     .filter((id) => second?.includes(id) !== true && id !== later?.client);
   const canBeNewer = canReembed && hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
