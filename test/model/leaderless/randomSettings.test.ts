@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
 import { randomMetadataConfig, randomReturningConfig, runLeaderlessFuzz } from "../../support/leaderlessFuzzer.ts";
-import { areReplicasEqual, listViolatedGuarantees } from "../../support/leaderlessRuns.ts";
+import { areReplicasEqual, listViolatedGuarantees, listViolatedProperties } from "../../support/leaderlessRuns.ts";
 
 const SEEDS = Array.from({ length: caseCount(1_500, 2) }, (_, at) => 5_000 + at);
 
@@ -34,6 +34,12 @@ describe("a leaderless cluster in random settings", () => {
 
   it("deletes the concurrent versions that an excluded coordinator has missed", () => {
     expect(findProblems(812, randomMetadataConfig)).toEqual([]);
+  });
+
+  it("promises no fresh reads where the only voter on the metadata can exclude all others", () => {
+    const end = runLeaderlessFuzz(463, randomReturningConfig);
+    expect(listViolatedProperties(end)).toContain("FreshReads");
+    expect(listViolatedGuarantees(end)).toEqual([]);
   });
 
   it.each([

@@ -359,10 +359,15 @@ export function countVotesToElect(voters: number): number {
   return majorityOf(voters);
 }
 
-/** The size to which `excludeAfter` can shrink W or R. A majority of the machines remains, but a shard or region may have few of them. */
+/**
+ * The size to which `excludeAfter` can shrink W or R. A majority of the machines that vote on the metadata remains, but
+ * a shard or region may have few of them.
+ */
 export function findSmallestQuorum(config: ClusterConfig, size: number, voters = config.replicaCount): number {
-  if (metadataOf(config)?.excludeAfter === undefined) return size;
-  const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(voters);
+  const metadata = metadataOf(config);
+  if (metadata?.excludeAfter === undefined) return size;
+  const electorate = Math.min(voters, metadata.voters ?? voters);
+  const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(electorate);
   return resizeQuorum(config, size, voters, remaining);
 }
 
