@@ -8,7 +8,11 @@ const clock = (p) => p.getByRole("timer", { name: "Virtual time" });
 const replicas = (p) => p.getByRole("button", { name: /^replica r\d/ }).count();
 const play = (p) => button(p, "Play");
 const lesson = (p) => p.getByRole("region", { name: "Lesson", exact: true });
-const presentation = (p) => p.getByRole("region", { name: "Presentation" });
+/** A lesson's slides or, without a lesson, the story on the enlarged screen. */
+const presentation = (p) =>
+  p
+    .locator("[data-projector] .steps")
+    .or(p.getByRole("region", { name: "Presentation" }).filter({ has: p.getByRole("heading") }));
 const runs = (p) => p.getByRole("dialog", { name: "Save or open" });
 const gallery = (p) => p.getByRole("dialog", { name: "Lessons" });
 
