@@ -32,6 +32,11 @@ export interface PhaseWording extends Reason {
 
 const PLACEMENT: readonly OptionPath[] = ["cluster.controller.members"];
 
+/** False if a controller waits out a quick restart, however many replicas could take over. */
+function mayFailOverAtOnce({ controller }: ClusterConfig): boolean {
+  return controller === undefined || (controller.detectsDisconnect && controller.lease === undefined);
+}
+
 function formatSetTime(duration: Micros | undefined = ZERO): string {
   return `${toSeconds(duration)} s`;
 }
@@ -173,7 +178,7 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     ...(cluster.replicaCount === 1
       ? {
           clause: `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until it was back in service`,
-          options: ["cluster.replicas"],
+          options: failure?.victim === "each" || mayFailOverAtOnce(cluster) ? ["cluster.replicas"] : [],
         }
       : {
           clause: `writes waited for a replica that ${hasLeader(cluster) ? "was back before any timeout ran out" : "was restarting"}`,

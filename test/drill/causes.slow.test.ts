@@ -8,7 +8,9 @@ import { summarizeCell } from "../../src/drill/cellResult.ts";
 import { checkSetup, configOfSetup } from "../../src/drill/clusterSetup.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTask, FailureTrial } from "../../src/drill/drillTypes.ts";
+import { restartsOnlyCopy } from "../../src/drill/failureTable.ts";
 import { runFailureTrial } from "../../src/drill/failureTrial.ts";
+import { electsLeader } from "../../src/model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import { caseCount } from "../support/cases.ts";
@@ -150,7 +152,11 @@ describe("causes in random clusters", () => {
       expect([...vague, ...losses.filter(({ kind }) => kind === "unknown")], context).toEqual([]);
       // No replica restarts in less than a timeout in the other failures, and none takes more than 3 s.
       const restarts = phases.filter(({ kind }) => kind === "replicaRestart");
-      const longestRestart = /restart|follower-then-leader/.test(task.failure) ? 3.1 : 0;
+      // The restart of an only copy includes the election in which it regains its role.
+      const config = configOfSetup(task.setup);
+      const isElected = restartsOnlyCopy(task.failure, config) && electsLeader(config.cluster);
+      const election = isElected ? config.cluster.electionTimeout.max / 1e6 : 0;
+      const longestRestart = /restart|follower-then-leader/.test(task.failure) ? 3.1 + election : 0;
       expect(
         restarts.filter((phase) => phase.seconds > longestRestart),
         context,
@@ -226,6 +232,13 @@ describe("the sentence of a cause", () => {
     [{ mode: "sync" }, "follower-pause", /^Fewer replicas were left than the \d that a write waits for \(mode\)\.$/],
   ])("uses the terms of %j for %s", (cluster, failure, expected) => {
     expect(runCell({ cluster }, failure).cause).toMatch(expected);
+  });
+
+  it("blames the number of replicas for a restart only if another copy could have taken over", () => {
+    const explain = (preset: "patroni" | "opensearch") =>
+      runCell({ cluster: { preset, replicas: 1 } }, "leader-restart").cause;
+    expect(explain("opensearch")).toMatch(/only copy .* back in service \(/);
+    expect(explain("patroni")).toMatch(/only copy .* back in service[;.]/);
   });
 
   it("is absent without an outage or a loss", () => {
