@@ -57,10 +57,10 @@ test("a write to an isolated leader lowers the other replicas' recall, including
   await expect(recall).toHaveAccessibleName("recall@5 5/5 4/5 4/5");
   const lines = page.getByRole("list", { name: "Differences" });
   await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: 1 missing/);
-  // Then it is lost: red.
+  // Then it is at risk, until the old leader rolls it back.
   await seekAndWait(page, 7);
-  await expect(row).toHaveAccessibleName(/ 1 .*lost.*lost/);
-  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 lost/);
+  await expect(row).toHaveAccessibleName(/ 1 .*at risk.*at risk/);
+  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 at risk/);
 
   await page.getByRole("spinbutton", { name: /Number of results/ }).fill("50");
   await expect(table.getByRole("row", { name: /^recall@50/ })).toBeVisible();
@@ -140,7 +140,8 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await expect(map.getByRole("img", { name: "Partition" })).toBeVisible();
   await seekAndWait(page, 9);
   await expect(map.getByRole("button", { name: /^r1’s map:.* \d+ wrong/ })).toBeVisible();
-  await expect(map.getByRole("button", { name: /^r2’s map:.* \d+ lost/ })).toBeVisible();
+  // The isolated leader still holds its writes, so none is lost yet.
+  await expect(map.getByRole("img", { name: /^Map of r2: .*\d+ stale, \d+ missing, \d+ deleted$/ })).toBeVisible();
 
   const large = map.getByRole("application", { name: "Main map" });
   await large.focus();
