@@ -1,6 +1,6 @@
 /** Computes the titled box around each region's replicas, their cards and their clients. */
 import type { Region } from "../../../model/protocol/config/config.ts";
-import { type Box, boundsOf, cornersOf, encloses, gapBetween, inflateBox } from "../geometry.ts";
+import { type Box, boundsOf, cornersOf, distance, encloses, gapBetween, inflateBox, overlapArea } from "../geometry.ts";
 import type { RegionBox, RegionFramer, StageFit } from "../stage/fitToViewport.ts";
 import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "../stage/freeSpace.ts";
 import { clientBoxes, type ReplicaPosition, replicaDisc, type StageArrangement } from "../stage/labelPlacement.ts";
@@ -12,6 +12,10 @@ const TITLE = { height: 24, letterWidth: 7.5, padding: 26, maxWidth: 190 };
 const MARGIN = 3;
 /** Wider paddings, for where there is space. */
 const EXTRA_PADDINGS = [10, 6, 3];
+/** The spacing of the places that a title tries when none along its box is free. */
+const SPARE_STEP = 4;
+/** A title that fits nowhere is truncated to one of these widths. */
+const TRUNCATED_WIDTHS = [64, 44];
 
 function enclose(boxes: readonly Box[]): Box {
   return boundsOf(boxes.flatMap(cornersOf));
@@ -94,11 +98,43 @@ export function createRegionFramer(size: StageSize, regions: readonly Region[]):
   };
 }
 
-/** The final boxes. A title moves along its box if a partition line or a non-voter has taken its place. */
+/** Every place in or beside `box` that a title could move to, nearest first. */
+function listSparePlaces(title: Box, box: Box): readonly Box[] {
+  const area = inflateBox(box, 2 * TITLE.height);
+  const listOffsets = (room: number): readonly number[] =>
+    Array.from({ length: Math.max(0, Math.floor(room / SPARE_STEP)) + 1 }, (_, at) => at * SPARE_STEP);
+  return listOffsets(area.height - title.height)
+    .flatMap((down) =>
+      listOffsets(area.width - title.width).map((across) => ({ ...title, x: area.x + across, y: area.y + down })),
+    )
+    .sort((a, b) => distance(a, title) - distance(b, title));
+}
+
+/** A free place that is not in another region's box, unless the two boxes overlap anyway. */
+function findSparePlace({ label, box }: RegionBox, others: readonly RegionBox[], taken: Obstacles): Box | undefined {
+  const apart = others.flatMap((other) => (overlapArea(other.box, box) === 0 ? other.box : []));
+  const obstacles = withBoxes(taken, apart);
+  for (const width of [label.width, ...TRUNCATED_WIDTHS.filter((one) => one < label.width)]) {
+    const place = listSparePlaces({ ...label, width }, box).find((one) => isBoxFree(one, obstacles));
+    if (place !== undefined) return place;
+  }
+  return undefined;
+}
+
+/** The final boxes. A title moves if a partition line or a non-voter has taken its place, along its box if it can. */
 export function placeRegions(regions: readonly Region[], fit: StageFit, taken: Obstacles): readonly RegionBox[] {
-  return (fit.regionBoxes ?? frameRegions(taken.size, regions, fit, true)).map((region) => {
-    if (isBoxFree(region.label, taken)) return region;
-    const places = listTitlePlaces(region.name, inflateBox(region.box, -MARGIN), [0]);
-    return { ...region, label: findBestFreeBox(places, taken) ?? region.label };
-  });
+  const placed = [...(fit.regionBoxes ?? frameRegions(taken.size, regions, fit, true))];
+  for (const [at, region] of placed.entries()) {
+    if (isBoxFree(region.label, taken)) continue;
+    const others = placed.filter((other) => other !== region);
+    const titled = withBoxes(
+      taken,
+      others.map(({ label }) => label),
+    );
+    const label =
+      findBestFreeBox(listTitlePlaces(region.name, inflateBox(region.box, -MARGIN), [0]), titled) ??
+      findSparePlace(region, others, titled);
+    if (label !== undefined) placed[at] = { ...region, label, box: enclose([region.box, label]) };
+  }
+  return placed;
 }
