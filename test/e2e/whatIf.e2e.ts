@@ -99,7 +99,7 @@ test("dialogs and menus act on the real run, and changing that run removes the w
   await expect(page.locator(".what-if")).toHaveCount(0);
 });
 
-test("during a story's preview, presenter buttons and the mode picker act on the real run", {
+test("during a story's preview, the cluster menu returns to the real run, also while presenting", {
   tag: "@long",
 }, async ({ page }) => {
   const usual = defaultInputs();
@@ -113,15 +113,19 @@ test("during a story's preview, presenter buttons and the mode picker act on the
   await expect(root).toHaveAttribute("data-preview");
   await clusterButton(page).click();
   const menu = page.getByRole("dialog", { name: "Cluster" });
-  await expect(menu.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
+  await expect(menu).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(menu).toHaveCount(0);
 
   await page.keyboard.press("f");
-  await expect(page.locator(".present .what-if")).toBeVisible();
+  await expect(page.locator("[data-projector] .what-if")).toBeVisible();
   await page.keyboard.press(">");
   await expect(root).toHaveAttribute("data-preview");
-  await expect(page.getByRole("group", { name: "What if" })).toContainText("Write quorum: 1 of 3");
+  await expect(page.getByRole("button", { name: "Quorum", pressed: true })).toBeVisible();
+  await clusterButton(page).click();
+  await expect(root).not.toHaveAttribute("data-preview");
+  await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
 });
 
 test("the what-if controls fit below a wrong guess in a short window", { tag: "@long" }, async ({ page }) => {

@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
-import { clientId, replicaIds } from "../../../../src/base/ids.ts";
+import { present } from "../../../../src/base/assert.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
+import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
 import { buildStageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import { createIsolateRegionButton } from "../../../../src/view/narration/storyButtons.ts";
@@ -11,7 +13,7 @@ import { NarratedRun } from "../../../support/narratedRun.ts";
 import { captureRunFrame } from "../../../support/narrationChecker.ts";
 
 it("keeps a client in its region after its replica has left, on the stage and in every partition by region", () => {
-  const [r1, r2, r3, r4, r5] = replicaIds(5);
+  const [r1, r2, r3, r4, r5] = [replicaId(1), replicaId(2), replicaId(3), replicaId(4), replicaId(5)];
   const [c2, c3] = [clientId(2), clientId(3)];
   const ireland = { name: "Ireland", replicas: [r3, r4] };
   const regions = [{ name: "Virginia", replicas: [r1, r2] }, ireland, { name: "Sydney", replicas: [r5] }];
@@ -26,12 +28,13 @@ it("keeps a client in its region after its replica has left, on the stage and in
 
   const state = narrated.store.getState();
   expect(state.clients[1]).toMatchObject({ home: r3, region: "Virginia" });
+  if (!(narrated.run instanceof InlineRun)) throw new Error("The run has shards.");
   const stage = buildStageInput(withCurrentMembers(captureRunFrame(narrated.run)));
   expect(stage.clients[1]).toMatchObject({ home: r1, fallback: r3 });
 
   const commands = [{ kind: "partition", groups: [[r3, r4, c3]] }];
   expect(listIsolateCommands(state, ireland)).toEqual(commands);
   expect(createIsolateRegionButton(ireland, state.clients).action).toMatchObject({ commands });
-  const [{ sides }] = buildRegionPresets(state, regions);
+  const { sides } = present(buildRegionPresets(state, regions)[0], "a preset");
   expect(sides.get(c2)).toBe(sides.get(r1));
 });
