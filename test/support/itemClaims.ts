@@ -39,7 +39,7 @@ const READ = new RegExp(`^${NAMES} read ${ANSWER} (?:from|through) ${NAMES}`);
 
 /** These sentences state a rule or repeat the user's command, and claim nothing more about the run. */
 const RULES =
-  /^(You |Only the leader|Only writes acknowledged|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
+  /^(You |Only the leader|Only a write that was already|A read (sees|found)|Until this arrives|For the client|Without an? |The client |The leader's log|The followers must|A (hint is|follower applies|snapshot takes effect|coordinator compares|crash does|later write|disk lost)|Its own copy may|That is what the read|It reads before|Send a write|The coordinator kept|Two replicas compared|The leader could not|No confirmation came|Under last write|The conflict rule|The read found|It has stopped|It may not|It has no confirmation|Its disk has changed|The log that will|The cluster went on|They were written|The writes did not|The write is not rolled|It is looking|\w+ is never told)/;
 
 export function createItemOracle(first: RunInputs, id: string, shard: number) {
   const dataset = datasetByName(first.config.workload.dataset);

@@ -58,7 +58,7 @@ export function isConnected(cuts: RunState["cuts"], a: Address, b: Address): boo
   return !cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
-/** A client without a region of its own is in that of the replica that it uses. */
+/** A client without a region of its own belongs to the region of the replica that it uses. */
 export function isClientInRegion(client: ClientSummary, { name, replicas }: Region): boolean {
   return client.region === undefined ? replicas.includes(client.home) : client.region === name;
 }

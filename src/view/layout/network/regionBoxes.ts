@@ -14,7 +14,7 @@ const MARGIN = 3;
 const EXTRA_PADDINGS = [10, 6, 3];
 /** The spacing of the places that a title tries when none along its box is free. */
 const SPARE_STEP = 4;
-/** A title that fits nowhere is truncated to one of these widths. */
+/** If its full width fits nowhere, a title is truncated to one of these widths. */
 const TRUNCATED_WIDTHS = [64, 44];
 
 function enclose(boxes: readonly Box[]): Box {

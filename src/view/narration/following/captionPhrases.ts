@@ -110,5 +110,9 @@ export function narrateRead(operation: ItemRead): Story {
       repair,
     );
   if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
-  return createCaption(`${read}.`, "The answer is not stale.", "Only writes acknowledged before the read count.");
+  return createCaption(
+    `${read}.`,
+    "The answer is not stale.",
+    "Only a write that was already acknowledged can make it stale.",
+  );
 }

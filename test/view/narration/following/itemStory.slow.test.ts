@@ -103,7 +103,7 @@ describe("the captions of a followed write", () => {
         "r2 answers r1 with €10. That is what its own store holds.",
         "r1 answers c1 with €10. With r2's reply, enough replicas have answered.",
         "Read repair takes €10 from r1 to r3. r3 answered with €129.90. A read found replicas with different versions.",
-        "c1 read €10 through r1. The answer is not stale. Only writes acknowledged before the read count.",
+        "c1 read €10 through r1. The answer is not stale. Only a write that was already acknowledged can make it stale.",
         "Read repair gives r3 €10. A read found replicas with different versions. Every replica has it now.",
         "r1 learns that r3 has received €10. No client waits for this reply.",
         "Read repair has updated r3. c1 read €10 through r1. The read found an older version, and replaced it.",
