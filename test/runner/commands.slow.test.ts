@@ -37,7 +37,11 @@ describe("the steps", () => {
         import { existsSync } from "node:fs";
         import { expect, it, vi } from "vitest";
         it("fails", () => expect(1).toBe(2));
-        it("waits until that is printed", () => vi.waitUntil(() => existsSync("printed"), 60_000), 0);`,
+        it("waits until that is printed", async ({ annotate }) => {
+          // Vitest's throttle can hold a result back until the test ends. An annotation makes it send what it has.
+          await annotate("waiting");
+          await vi.waitUntil(() => existsSync("printed"), 60_000);
+        }, 0);`,
     });
     symlinkSync(resolve("node_modules"), join(root, "node_modules"), "junction");
     const steps: Step[] = [
