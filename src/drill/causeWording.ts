@@ -32,9 +32,21 @@ export interface PhaseWording extends Reason {
 
 const PLACEMENT: readonly OptionPath[] = ["cluster.controller.members"];
 
-/** False if a controller waits out a quick restart, however many replicas could take over. */
-function mayFailOverAtOnce({ controller }: ClusterConfig): boolean {
-  return controller === undefined || (controller.detectsDisconnect && controller.lease === undefined);
+/** More replicas do not shorten a quick restart if they wait for an election timeout, or if a controller waits it out. */
+function explainOnlyCopyRestart({ failure, cluster, shards }: CauseContext): Reason {
+  const { controller } = cluster;
+  const restarted = `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until`;
+  const isRolling = failure?.victim === "each";
+  if (electsLeader(cluster))
+    return {
+      clause: `${restarted} it had waited for its election timeout and elected itself`,
+      options: [isRolling ? "cluster.replicas" : "cluster.electionTimeout"],
+    };
+  const failsOverAtOnce = controller === undefined || (controller.detectsDisconnect && controller.lease === undefined);
+  return {
+    clause: `${restarted} it was back in service`,
+    options: isRolling || failsOverAtOnce ? ["cluster.replicas"] : [],
+  };
 }
 
 function formatSetTime(duration: Micros | undefined = ZERO): string {
@@ -173,17 +185,14 @@ export const PHASE_WORDING: Readonly<Record<PhaseKind, (context: CauseContext) =
     clause: `every write waited for a follower until that follower was ${formatSetTime(cluster.controller?.maxLag)} behind`,
     options: ["cluster.controller.maxLag"],
   }),
-  replicaRestart: ({ failure, cluster, shards }) => ({
+  replicaRestart: (context) => ({
     label: "waiting for a restart",
-    ...(cluster.replicaCount === 1
-      ? {
-          clause: `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until it was back in service`,
-          options: failure?.victim === "each" || mayFailOverAtOnce(cluster) ? ["cluster.replicas"] : [],
-        }
+    ...(context.cluster.replicaCount === 1
+      ? explainOnlyCopyRestart(context)
       : {
-          clause: `writes waited for a replica that ${hasLeader(cluster) ? "was back before any timeout ran out" : "was restarting"}`,
+          clause: `writes waited for a replica that ${hasLeader(context.cluster) ? "was back before any timeout ran out" : "was restarting"}`,
           // The drill bounds the other restarts, so a shorter restart time need not change them.
-          options: failure?.victim === "each" ? ["cluster.restartTime"] : [],
+          options: context.failure?.victim === "each" ? ["cluster.restartTime"] : [],
         }),
   }),
   catchUp: () => ({

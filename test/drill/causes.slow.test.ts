@@ -235,10 +235,11 @@ describe("the sentence of a cause", () => {
   });
 
   it("blames the number of replicas for a restart only if another copy could have taken over", () => {
-    const explain = (preset: "patroni" | "opensearch") =>
+    const explain = (preset: "patroni" | "opensearch" | "mongodb") =>
       runCell({ cluster: { preset, replicas: 1 } }, "leader-restart").cause;
     expect(explain("opensearch")).toMatch(/only copy .* back in service \(/);
     expect(explain("patroni")).toMatch(/only copy .* back in service[;.]/);
+    expect(explain("mongodb")).toMatch(/only copy .* elected itself \(electionTimeoutMillis\)/);
   });
 
   it("is absent without an outage or a loss", () => {
