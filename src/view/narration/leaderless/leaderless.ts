@@ -136,15 +136,16 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
     : "A stale product is repaired when a client reads it (read repair).";
 }
 
-/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-function describeRepair({ config, health, facts }: StoryContext): string {
+/**
+ * Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. `present` are the
+ * replicas that the story is about, without those that are away and will get hints for later writes.
+ */
+function describeRepair({ config, health, facts }: StoryContext, present = health.alive): string {
   if (health.total === 1) return "No other replica could take writes meanwhile.";
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
   const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  const isReachable = (replica: ReplicaSummary): boolean =>
-    isResponsive(replica) && findReachableReplicas(health, replica).length === health.total;
-  return !isKept && health.alive.some((replica) => replica.lag >= HINT_AFTER && isReachable(replica))
+  return !isKept && present.some(({ lag }) => lag >= HINT_AFTER)
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
@@ -197,7 +198,7 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
       (moved.length > 0
         ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < total
-          ? describeRepair(context)
+          ? describeRepair(context, [])
           : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
     ...back,
   };

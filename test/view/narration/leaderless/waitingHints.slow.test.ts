@@ -46,6 +46,11 @@ it("promises no hints to a replica that has lost its disk", () => {
   narrated.give({ kind: "cut", from: clientId(1), to: replicaId(3) });
   expect(narrated.storyAfter(seconds(3))).toMatchObject(story);
   expect(narrated.store.getState().cuts).not.toEqual([]);
+  narrated.give({ kind: "cut", from: replicaId(2), to: replicaId(3) });
+  expect(narrated.storyAfter(seconds(0.05))).toMatchObject(story);
+  narrated.give({ kind: "heal" });
+  narrated.give({ kind: "pause", replicaId: replicaId(3) });
+  expect(narrated.storyAfter(seconds(0.05)).reason).not.toContain("No hint");
 });
 
 it("says that a client moves to another replica only if clients do not rotate", () => {
