@@ -12,7 +12,7 @@ import { addObserver } from "../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import type { FollowedItem } from "../../src/model/protocol/following/followedItem.ts";
-import { compareVersions, type ItemPayload, type Operation } from "../../src/model/protocol/item.ts";
+import { compareVersions, type ItemPayload, type Operation, type Version } from "../../src/model/protocol/item.ts";
 import type { Message } from "../../src/model/protocol/network/messages.ts";
 import type { RunInputs, RunMoment } from "../../src/model/protocol/session.ts";
 import { termAt } from "../../src/model/replica/log.ts";
@@ -51,9 +51,9 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     sent: { to: Address; message: Message }[];
     facts: string[];
   } = { sent: [], facts: [] };
-  const answers: { client: Address; by: Address; prices: string[]; isStale: boolean }[] = [];
+  const answers: { client: Address; by: Address; prices: string[]; isStale: boolean; requestId: number }[] = [];
   const asked = new Map<number, number>();
-  const acknowledged: { at: number; price: string; version: Parameters<typeof compareVersions>[0] }[] = [];
+  const acknowledged: { at: number; price: string; version: Version; requestId: number }[] = [];
   const repaired = new Set<Address>();
   const note = (actor: Address, effects: readonly object[], flight: InFlightMessage | undefined) => {
     last = {
@@ -63,7 +63,12 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       sent: effects.filter((one): one is (typeof last.sent)[number] => "message" in one),
     };
   };
-  let hasDelete = false;
+  const deletes = new Set<number>();
+  /** A delete may take effect after any write, unless it was acknowledged with an older version. */
+  const outlivesDeletes = (version: Version) =>
+    [...deletes].every((sent) =>
+      acknowledged.some((one) => one.requestId === sent && compareVersions(one.version, version) < 0),
+    );
   /** The caption that is being checked. */
   let whole = "";
   addObserver(state, {
@@ -77,24 +82,31 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       note(actor, effects, flight);
       for (const { message } of last.sent) {
         if (message.kind === "readRequest" && !asked.has(message.requestId)) asked.set(message.requestId, at);
-        if (message.kind === "writeRequest" && isOwn(message)) hasDelete ||= message.operation.kind === "delete";
+        if (message.kind === "writeRequest" && isOwn(message) && message.operation.kind === "delete")
+          deletes.add(message.requestId);
       }
       const reply = flight?.message;
       if (reply?.kind !== "clientReply" || reply.answer.kind !== "answered" || reply.answer.answer.kind !== "item")
         return;
       const { item } = reply.answer.answer;
       const earlier = acknowledged.filter((one) => one.at <= (asked.get(reply.requestId) ?? 0));
-      // An empty answer has no version, so any delete may explain it.
+      // An empty answer has no version. Without a delete, it misses at least the initial product.
       const isStale =
         item === undefined
-          ? earlier.length > 0 && !hasDelete
+          ? deletes.size === 0 || earlier.some(({ version }) => outlivesDeletes(version))
           : earlier.some(({ version }) => compareVersions(version, item.version) > 0);
-      answers.push({ client: actor, by: reply.answer.answeredBy, prices: carried(reply), isStale });
+      const { requestId } = reply;
+      answers.push({ client: actor, by: reply.answer.answeredBy, prices: carried(reply), isStale, requestId });
     },
     fact: ({ fact, at }) => {
       last.facts.push(fact.kind);
       if (fact.kind === "writeAcknowledged" && fact.operation.id === id)
-        acknowledged.push({ at, price: writtenPrice(fact.operation), version: fact.version });
+        acknowledged.push({
+          at,
+          price: writtenPrice(fact.operation),
+          version: fact.version,
+          requestId: fact.requestId,
+        });
     },
   });
 
@@ -132,6 +144,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     const items = [...(store?.items.values() ?? onDisk)].filter((item) => itemIdOf(item.id) === id);
     return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
   };
+  const initial = state.members.flatMap((one) => applied(one.id));
   const everyone = () => state.members.map((one) => one.id);
   const find = (name: string) =>
     present(
@@ -156,8 +169,12 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     /siblings/.test(text)
       ? prices.length >= Number(text[0])
       : text.split(" and ").every((one) => prices.includes(parsePrice(one)));
-  const listAnswers = (client: string, text: string, by: string) =>
-    answers.filter((one) => one.client === find(client) && one.by === find(by) && agrees(one.prices, text));
+  /** A caption is about the read that the client sent last, or about the answer that it got last. */
+  const listAnswers = (client: string, text: string, by: string) => {
+    const own = answers.filter((one) => one.client === find(client));
+    const latest = [own.at(-1)?.requestId, Math.max(...own.map(({ requestId }) => requestId))];
+    return own.filter((one) => latest.includes(one.requestId) && one.by === find(by) && agrees(one.prices, text));
+  };
   const sends = (from: string, to: string, fits: (message: Message) => boolean = () => true) =>
     last.actor === find(from) && all(to, (one) => last.sent.some((sent) => sent.to === one && fits(sent.message)));
   const carries = (value: string) => (message: Message) => carried(message).includes(parsePrice(value));
@@ -287,7 +304,8 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       member(find(who)).conditions.paused || member(find(who)).conditions.slowFactor > 1,
     "@ read % (?:from|through) @(, missing its own write|, which is stale)?": (client, text, by, stale) =>
       listAnswers(client, text, by).some(({ isStale }) => text === "nothing" || isStale === Boolean(stale)),
-    "# was acknowledged before this read began, but the answer lacked it": isAcknowledged,
+    "# was acknowledged before this read began, but the answer lacked it": (value) =>
+      isAcknowledged(value) || initial.includes(parsePrice(value)),
     "The answer is not stale": () => {
       const [, client = "", text = "", by = ""] = READ.exec(whole) ?? [];
       return listAnswers(client, text, by).some(({ isStale }) => !isStale);

@@ -114,16 +114,25 @@ it("finds a wrong label, a false claim and an unknown sentence", async () => {
   expect(oracle.listFalseClaims("r1 commits €1000. r2 is down. All is well.")).toHaveLength(3);
 });
 
-it("finds a stale answer that is called not stale", async () => {
+it.each<[string, string, (walk: ItemWalk) => Promise<unknown>]>([
+  ["a fresh read", "€129.90", (walk) => walk.read(3)],
+  [
+    "a delete",
+    "nothing",
+    (walk) => walk.give({ kind: "write", client: clientId(1), draft: { kind: "delete", id: PRODUCT } }),
+  ],
+])("finds a stale answer that is called not stale, after %s", async (_, answer, begin) => {
   const walk = await startWalk({ cluster: { replicas: 3, mode: "quorum", leader: "r1" } });
   const oracle = await startOracle(walk);
+  await begin(walk);
+  await walk.wait(400);
   await walk.give({ kind: "partition", groups: [[replicaId(3), clientId(3)]] });
   await walk.write(1, 1_000);
   await walk.stepUntil(/is acknowledged/);
   await walk.read(3);
   await walk.stepUntil(/which is stale/);
   await oracle.catchUp();
-  expect(oracle.listFalseClaims("c3 read €129.90 from r3, which is stale. The answer is not stale.")).toEqual([
+  expect(oracle.listFalseClaims(`c3 read ${answer} from r3, which is stale. The answer is not stale.`)).toEqual([
     "false: The answer is not stale.",
   ]);
 });
