@@ -22,7 +22,10 @@ interface Sides {
   readonly shops: readonly [inside: ClientSummary, outside: ClientSummary];
 }
 
-/** Separates the last region, or else the last replica that has a client, from the rest. */
+/**
+ * Separates the last region, or else the last replica that has a client, from the rest. The writes conflict only if their
+ * coordinators are apart, so a client's side follows its replica and not its region.
+ */
 function choosePartitionSides({ cluster }: RunConfig, clients: readonly ClientSummary[]): Sides | undefined {
   const region = cluster.regions.length > 1 ? cluster.regions.at(-1)?.replicas : undefined;
   const last = clients.map(({ home }) => home).sort((a, b) => b - a)[0];
