@@ -169,27 +169,30 @@ const GAPS: readonly RegionRoundTrip[] = [
   { between: [1, 2], roundTrip: millis(187) },
 ];
 
-/** A random cluster, possibly with regions and a partition. */
-function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
+function spreadOverRegions(count: number, regionCount: number) {
   const ids = replicaIds(count);
-  const regionCount = Math.min(count, [0, 2, 3][nextBelow(rng, 3)] ?? 0);
   const regions = NAMES.slice(0, regionCount).map((name, at) => ({
     name,
     replicas: ids.filter((_, slot) => slot % regionCount === at),
   }));
-  const cast = {
+  return {
     ...buildLayoutInput(count, 3, "plain"),
     regions,
     gaps: GAPS.filter(({ between }) => between[1] < regionCount),
   };
-  const mixed: readonly ReplicaId[] = ids.filter(() => nextBelow(rng, 2) === 0);
+}
+
+/** A random cluster, possibly with regions and a partition. */
+function anyCast(rng: ReturnType<typeof rngStream>, count: number): StageInput {
+  const cast = spreadOverRegions(count, Math.min(count, [0, 2, 3][nextBelow(rng, 3)] ?? 0));
+  const mixed: readonly ReplicaId[] = replicaIds(count).filter(() => nextBelow(rng, 2) === 0);
   const casts = [
     cast,
     withPartition(cast, [mixed]),
     { ...cast, groups: [mixed] },
     withPartition(
       cast,
-      regions.map(({ replicas }) => replicas),
+      cast.regions.map(({ replicas }) => replicas),
     ),
   ];
   return casts[nextBelow(rng, casts.length)] ?? cast;
@@ -207,4 +210,11 @@ it.each([1, 2, 3, 5, 7, 9])("has no overlaps with %i replicas, for random region
     );
     expect([...findLayoutOverlaps(layout), ...parts], JSON.stringify([stage, cast])).toEqual([]);
   }
+});
+
+it.each([
+  ["a replica", { width: 320, height: 160 }, spreadOverRegions(7, 2)],
+  ["a partition line", { width: 360, height: 245 }, withPartition(spreadOverRegions(5, 3), [[2, 4, 5].map(replicaId)])],
+])("moves a region's title if %s leaves it no place along its box", (_, stage, cast) => {
+  expect(findLayoutOverlaps(computeFullLayout(stage, cast))).toEqual([]);
 });
