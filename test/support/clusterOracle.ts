@@ -85,6 +85,10 @@ export class DiskHistory {
     });
   }
 
+  listVersions(item: string): readonly StoredVersion[] {
+    return [...(this.#texts.get(item) ?? [])];
+  }
+
   of({ logIndex, term }: Version): readonly ReplicaId[] {
     return [...(this.#ever.get(`${logIndex} ${term}`) ?? [])];
   }
@@ -159,6 +163,11 @@ export class ClusterOracle {
 
   get saved(): readonly RecordedAck[] {
     return this.#past.saved;
+  }
+
+  /** The versions of `item` that a leaderless replica has had, including those that were overwritten since. */
+  listPastVersions(item: string): readonly StoredVersion[] {
+    return this.#past.holders.listVersions(item);
   }
 
   /** The write quorum at the time that `id` crashed. */

@@ -78,11 +78,16 @@ function lacksWriteBefore(t: ClusterOracle, id: ReplicaId, time: number): boolea
       .flatMap((one) => versionsOf(one.id).get(item) ?? [])
       .sort((a, b) => compareVersions(a.version, b.version))
       .at(-1);
-    if (newest === undefined || writtenAt(t, newest.version) > time) return false;
+    if (newest === undefined) return false;
     const own = versionsOf(id).get(item)?.at(-1);
-    if (own !== undefined) return compareVersions(own.version, newest.version) < 0;
+    // A later write of the same item does not make the replica any less behind.
+    const isMissed = ({ version }: typeof newest) =>
+      writtenAt(t, version) <= time &&
+      compareVersions(version, newest.version) <= 0 &&
+      (own === undefined || compareVersions(own.version, version) < 0);
+    if (![newest, ...t.listPastVersions(item)].some(isMissed)) return false;
     // A replica does not need the tombstone of an item that it does not have.
-    return newest.item !== undefined || t.run.replicas.get(id)?.store.items.has(item) === true;
+    return own !== undefined || newest.item !== undefined || t.run.replicas.get(id)?.store.items.has(item) === true;
   });
 }
 
