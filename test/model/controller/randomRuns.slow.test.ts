@@ -94,6 +94,10 @@ it.each(seedsUpTo(caseCount(500, 3)))("keeps its guarantees and recovers with me
   expectRecovery(randomMemberScenario(seed));
 });
 
+it("goes on after removing a leader whose lease expired while it was paused", () => {
+  expectRecovery(randomMemberScenario(444));
+});
+
 it.each(seedsUpTo(caseCount(300, 4)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
   const { file, failed, hasMajority, isAlone } = randomLastingOutage(seed);
   const { run, isWriting } = runChecked(file);
