@@ -174,11 +174,13 @@ export function randomLastingOutage(seed: number) {
   const isolated = actions.flatMap((action, at) => (Reflect.get(action, "do") === "isolate" ? [failed[at]] : []));
   const controller = { ...file.cluster.controller, client: "following", failsafe: false, minInSync: 1 };
   const shards = "shards" in file && { shards: { ...file.shards, healAfter: undefined } };
+  const needed =
+    Reflect.get(controller, "survivorDecides") && sites.length === 2 ? 1 : Math.floor(sites.length / 2) + 1;
   return {
     file: { ...file, ...shards, cluster: { ...file.cluster, controller }, network: {}, actions, until: "12s" },
     failed,
-    hasMajority: 2 * sites.filter((site) => !failed.includes(site)).length > sites.length,
-    // The only member is a majority by itself, even on an isolated machine.
-    isAlone: sites.length === 1 && isolated.includes(sites[0]),
+    hasMajority: sites.filter((site) => !failed.includes(site)).length >= needed,
+    // A member that needs no other decides even on an isolated machine.
+    isAlone: needed === 1 && sites.some((site) => isolated.includes(site)),
   };
 }
