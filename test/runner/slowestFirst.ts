@@ -5,6 +5,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take minutes in the long suite, slowest first. */
 export const SLOW_TEST_FILES: readonly string[] = [
+  "test/drill/lastingVerdicts.slow.test.ts",
   "test/data/lessons.slow.test.ts",
   "test/long/sweep.test.ts",
   "test/model/membership/randomChanges.test.ts",
