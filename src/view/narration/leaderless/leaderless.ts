@@ -137,15 +137,15 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
 }
 
 /**
- * Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. `present` are the
- * replicas that the story is about, without those that are away and will get hints for later writes.
+ * Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. Only the lag of
+ * `subjects` counts. A story about replicas that are away passes none, because hints for them are still to come.
  */
-function describeRepair({ config, health, facts }: StoryContext, present = health.alive): string {
+function describeRepair({ config, health, facts }: StoryContext, subjects = health.alive): string {
   if (health.total === 1) return "No other replica could take writes meanwhile.";
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
   const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  return !isKept && present.some(({ lag }) => lag >= HINT_AFTER)
+  return !isKept && subjects.some(({ lag }) => lag >= HINT_AFTER)
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
