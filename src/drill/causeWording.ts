@@ -39,7 +39,7 @@ function explainOnlyCopyRestart({ failure, cluster, shards }: CauseContext): Rea
   const isRolling = failure?.victim === "each";
   if (electsLeader(cluster))
     return {
-      clause: `${restarted} it had waited for its election timeout and elected itself`,
+      clause: `${restarted} it was back and had elected itself after its election timeout`,
       options: [isRolling ? "cluster.replicas" : "cluster.electionTimeout"],
     };
   const failsOverAtOnce = controller === undefined || (controller.detectsDisconnect && controller.lease === undefined);

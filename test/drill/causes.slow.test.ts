@@ -239,7 +239,7 @@ describe("the sentence of a cause", () => {
       runCell({ cluster: { preset, replicas: 1 } }, "leader-restart").cause;
     expect(explain("opensearch")).toMatch(/only copy .* back in service \(/);
     expect(explain("patroni")).toMatch(/only copy .* back in service[;.]/);
-    expect(explain("mongodb")).toMatch(/only copy .* elected itself \(electionTimeoutMillis\)/);
+    expect(explain("mongodb")).toMatch(/only copy .* after its election timeout \(electionTimeoutMillis\)/);
   });
 
   it("is absent without an outage or a loss", () => {

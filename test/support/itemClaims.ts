@@ -93,7 +93,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
       // An empty answer has no version. Without a delete, it misses at least the initial product.
       const isStale =
         item === undefined
-          ? deletes.size === 0 || earlier.some(({ version }) => outlivesDeletes(version))
+          ? (deletes.size === 0 && initial.length > 0) || earlier.some(({ version }) => outlivesDeletes(version))
           : earlier.some(({ version }) => compareVersions(version, item.version) > 0);
       const { requestId } = reply;
       answers.push({ client: actor, by: reply.answer.answeredBy, prices: carried(reply), isStale, requestId });
@@ -144,7 +144,7 @@ export function createItemOracle(first: RunInputs, id: string, shard: number) {
     const items = [...(store?.items.values() ?? onDisk)].filter((item) => itemIdOf(item.id) === id);
     return items.length === 0 ? [GONE] : items.map(({ payload }) => priceOf(payload));
   };
-  const initial = state.members.flatMap((one) => applied(one.id));
+  const initial = state.members.flatMap((one) => applied(one.id)).filter((price) => price !== GONE);
   const everyone = () => state.members.map((one) => one.id);
   const find = (name: string) =>
     present(

@@ -105,7 +105,10 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
         t.shopsIn(`r${home}`).some((shop) => t.shopCanSave(shop) && !(t.isAwake(home) && t.linked(shop, home))),
       ),
   ],
-  [/^Other replicas hold missed writes and deliver them later \(hinted handoff\)$/, (t) => settings(t).hintedHandoff],
+  [
+    /^Other replicas (?:hold missed|keep new) writes and deliver them later \(hinted handoff\)$/,
+    (t) => settings(t).hintedHandoff,
+  ],
   [/^No hint is waiting$/, (t) => t.members.every(({ disk }) => disk.peerDisk?.hints.length === 0)],
   [/^The replicas periodically compare their data \(anti-entropy\)$/, (t) => settings(t).antiEntropy],
   [/^A stale product is repaired when a client reads it \(read repair\)$/, (t) => settings(t).readRepair !== "off"],

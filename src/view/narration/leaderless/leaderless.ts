@@ -136,16 +136,14 @@ function describeBackgroundRepair(config: StoryContext["config"]): string {
     : "A stale product is repaired when a client reads it (read repair).";
 }
 
-/**
- * Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. Only the lag of
- * `subjects` counts. A story about replicas that are away passes none, because hints for them are still to come.
- */
-function describeRepair({ config, health, facts }: StoryContext, subjects = health.alive): string {
+/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
+function describeRepair({ config, health, facts }: StoryContext, { isAway = false } = {}): string {
   if (health.total === 1) return "No other replica could take writes meanwhile.";
   if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
+  if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
   // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
   const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  return !isKept && subjects.some(({ lag }) => lag >= HINT_AFTER)
+  return !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
     ? `No hint is waiting. ${describeBackgroundRepair(config)}`
     : "Other replicas hold missed writes and deliver them later (hinted handoff).";
 }
@@ -198,7 +196,7 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
       (moved.length > 0
         ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < total
-          ? describeRepair(context, [])
+          ? describeRepair(context, { isAway: true })
           : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
     ...back,
   };

@@ -48,9 +48,17 @@ it("promises no hints to a replica that has lost its disk", () => {
   expect(narrated.store.getState().cuts).not.toEqual([]);
   narrated.give({ kind: "cut", from: replicaId(2), to: replicaId(3) });
   expect(narrated.storyAfter(seconds(0.05))).toMatchObject(story);
-  narrated.give({ kind: "heal" });
-  narrated.give({ kind: "pause", replicaId: replicaId(3) });
-  expect(narrated.storyAfter(seconds(0.05)).reason).not.toContain("No hint");
+});
+
+it.each([2, 5])("promises hints only for new writes if r2 has lost its disk and r%i is paused", (paused) => {
+  const leaderless = { antiEntropy: false, rotatingClients: true };
+  const cluster = { mode: "leaderless", replicas: 5, writeQuorum: 3, leaderless } as const;
+  const narrated = new NarratedRun(configOfSetup({ cluster, workload: { writesPerSecond: 6 } }));
+  narrated.storyAfter(seconds(2));
+  narrated.give({ kind: "wipe", replicaId: replicaId(2) });
+  narrated.storyAfter(seconds(5));
+  narrated.give({ kind: "pause", replicaId: replicaId(paused) });
+  expect(narrated.storyAfter(seconds(0.05)).reason).toMatch(/^Other replicas keep new writes/);
 });
 
 it("says that a client moves to another replica only if clients do not rotate", () => {
