@@ -1,4 +1,5 @@
 // Seeded random scenarios for clusters with a controller. They use every action, and every fault ends by itself.
+import { majorityOf } from "../../src/base/ids.ts";
 import { ACTION_NAMES, exampleActions, isValid } from "./everyAction.ts";
 import { createPicker, type Pick } from "./seededPicker.ts";
 
@@ -174,8 +175,7 @@ export function randomLastingOutage(seed: number) {
   const isolated = actions.flatMap((action, at) => (Reflect.get(action, "do") === "isolate" ? [failed[at]] : []));
   const controller = { ...file.cluster.controller, client: "following", failsafe: false, minInSync: 1 };
   const shards = "shards" in file && { shards: { ...file.shards, healAfter: undefined } };
-  const needed =
-    Reflect.get(controller, "survivorDecides") && sites.length === 2 ? 1 : Math.floor(sites.length / 2) + 1;
+  const needed = Reflect.get(controller, "survivorDecides") && sites.length === 2 ? 1 : majorityOf(sites.length);
   return {
     file: { ...file, ...shards, cluster: { ...file.cluster, controller }, network: {}, actions, until: "12s" },
     failed,
