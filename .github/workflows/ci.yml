@@ -18,7 +18,7 @@ concurrency:
 jobs:
   quick:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
@@ -33,6 +33,11 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci && npm test
+      - name: Fill the model's cache once, for all the later jobs
+        if: matrix.node == 24
+        uses: ./.github/actions/model
+        with:
+          token: ${{ secrets.HF_TOKEN }}
 
   slow:
     needs: quick
@@ -51,6 +56,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: ./.github/actions/model
+        with:
+          download: "false"
       - name: Run the slow suite
         # Shorter than the job's limit, so that the output of a hung run is uploaded too.
         timeout-minutes: 45
@@ -74,3 +82,5 @@ jobs:
       pages: write
       id-token: write
     uses: ./.github/workflows/pages.yml
+    secrets:
+      HF_TOKEN: ${{ secrets.HF_TOKEN }}

@@ -37,9 +37,9 @@ jobs:
           apt-get update -q
           apt-get install -y -q chromium-headless-shell firefox-esr webkit2gtk-driver xvfb xauth
       - run: npm ci
-      - name: Download the embedding model
-        run: |
-          npm run -s model || { [ $? -eq 3 ] && echo "::warning::The model hub is unavailable, so the tests with the real model are skipped."; }
+      - uses: ./.github/actions/model
+        with:
+          token: ${{ secrets.HF_TOKEN }}
       - name: Check that no browser's tests will be skipped
         run: |
           node --import tsx --input-type=module --eval '

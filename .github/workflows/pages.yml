@@ -4,6 +4,9 @@ name: Pages
 
 on:
   workflow_call:
+    secrets:
+      HF_TOKEN:
+        required: false
 
 permissions:
   contents: read
@@ -11,7 +14,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 25
     steps:
       - uses: actions/checkout@v7
         with:
@@ -22,8 +25,16 @@ jobs:
           cache: npm
       - name: Install the dependencies and build the page
         run: npm ci
+      - id: model
+        uses: ./.github/actions/model
+        with:
+          token: ${{ secrets.HF_TOKEN }}
       - name: Add the embedding model and its licence
-        run: npm run model -- --dir dist/model
+        env:
+          MODEL_IS_READY: ${{ steps.model.outputs.ready }}
+        run: |
+          test "$MODEL_IS_READY" = true || { echo "::error::The page is not published without its model."; exit 1; }
+          cp -r ~/.cache/replicascope/Xenova/all-MiniLM-L6-v2 dist/model
       - name: Leave out the command line and the library
         run: rm -r dist/node
       - uses: actions/upload-pages-artifact@v5

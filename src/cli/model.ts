@@ -2,12 +2,15 @@
 import { existsSync, readFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { MODEL_FILES, MODEL_REPOSITORY, type ModelFile } from "../host/modelFiles.ts";
 import { InputError, reportProblem, runCommand, warn } from "./exit.ts";
-import { downloadModelFile, HubUnavailableError, writeWholeFile } from "./model/downloadModel.ts";
+import { downloadModelFile, HubUnavailableError, type Retry, writeWholeFile } from "./model/downloadModel.ts";
 import { findDamage, findDefaultModelFolder, findModelFolder } from "./model/modelFolder.ts";
 import { MODEL_LICENSE, MODEL_LICENSE_FILE } from "./model/modelLicense.ts";
-import { MODEL_HELP, readModelOptions } from "./modelOptions.ts";
+import { installProxy } from "./model/proxy.ts";
+import { MAX_RETRIES } from "./model/retryDelay.ts";
+import { MODEL_HELP, type ModelOptions, readModelOptions } from "./modelOptions.ts";
 
 function needsDownload(folder: string, file: ModelFile): boolean {
   const path = join(folder, file.path);
@@ -21,8 +24,13 @@ function needsDownload(folder: string, file: ModelFile): boolean {
   return true;
 }
 
+async function waitToRetry({ status, seconds, number }: Retry): Promise<void> {
+  console.error(`  The hub answered with status ${status}. Retry ${number} of ${MAX_RETRIES} is in ${seconds} s.`);
+  await sleep(seconds * 1_000);
+}
+
 /** A terminal gets one line that changes, and a log gets a line for each quarter. */
-async function downloadWithProgress(file: ModelFile, endpoint: string, folder: string): Promise<void> {
+async function downloadWithProgress(file: ModelFile, options: ModelOptions, hasProxy: boolean): Promise<void> {
   const { isTTY } = process.stderr;
   const step = isTTY ? 1 : 25;
   let shown: number | undefined;
@@ -33,21 +41,23 @@ async function downloadWithProgress(file: ModelFile, endpoint: string, folder: s
     shown = percent;
   };
   try {
-    await downloadModelFile(file, { endpoint, folder, onProgress });
+    await downloadModelFile(file, { ...options, hasProxy, onProgress, waitToRetry });
   } finally {
     if (isTTY && shown !== undefined) process.stderr.write("\n");
   }
 }
 
 async function main(args: readonly string[]): Promise<number> {
-  const { folder, endpoint } = readModelOptions(args);
+  const options = readModelOptions(args);
+  const { folder, endpoint } = options;
   // With a handler, a signal waits for the file that is being written.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.on(signal, () => process.exit(128 + constants.signals[signal]));
   const needed = Object.values(MODEL_FILES).filter((file) => needsDownload(folder, file));
+  const hasProxy = needed.length > 0 && (await installProxy());
   if (needed.length > 0) console.error(`Downloading ${MODEL_REPOSITORY} from ${endpoint}`);
   try {
-    for (const file of needed) await downloadWithProgress(file, endpoint, folder);
+    for (const file of needed) await downloadWithProgress(file, options, hasProxy);
   } catch (error) {
     if (!(error instanceof HubUnavailableError)) throw error;
     reportProblem(error.message);

@@ -18,23 +18,33 @@ export const MODEL_OPTIONS = {
 
 export const MODEL_HELP = formatHelpPage({
   usage: `${formatInvocation("model")} [options]`,
-  about: `Download the embedding model ${MODEL_REPOSITORY} (24 MB), which searches your own texts by meaning. It is made for English. Set HF_ENDPOINT to use a mirror of ${DEFAULT_ENDPOINT}.`,
+  about: `Download the embedding model ${MODEL_REPOSITORY} (24 MB), which searches your own texts by meaning. It is made for English. Set HF_ENDPOINT to use a mirror of ${DEFAULT_ENDPOINT}, HTTPS_PROXY to use a proxy, and HF_TOKEN to sign in.`,
   groups: [{ heading: "Options", options: MODEL_OPTIONS }],
   example: `${formatInvocation("model")} --dir dist/model`,
   more: `Exit codes
   0  the model is ready
-  2  invalid input, a wrong file, or a folder that cannot be written
+  2  invalid input or token, a wrong file, or a folder that cannot be written
   3  the hub is unavailable
 
 See docs/reference/cli.md.`,
 });
 
+export interface ModelOptions {
+  readonly folder: string;
+  readonly endpoint: string;
+  readonly token: string | undefined;
+}
+
 /** Throws an {@link InputError}. */
-export function readModelOptions(args: readonly string[]): { readonly folder: string; readonly endpoint: string } {
+export function readModelOptions(args: readonly string[]): ModelOptions {
   const { dir } = readArguments(args, MODEL_OPTIONS).values;
   if (dir === "") throw invalidFlagError("dir", "must name a folder", dir);
   const endpoint = (process.env.HF_ENDPOINT || DEFAULT_ENDPOINT).replace(/\/+$/, "");
   if (!/^https?:\/\/[^@]+$/i.test(endpoint) || !URL.canParse(endpoint))
     throw new InputError(`HF_ENDPOINT: must be a URL such as ${DEFAULT_ENDPOINT}, without a user name.`);
-  return { folder: dir === undefined ? findModelFolder() : resolve(dir), endpoint };
+  const token = process.env.HF_TOKEN?.trim() || undefined;
+  // The error of `fetch` for an invalid header would print the token.
+  if (token !== undefined && /[^!-~]/.test(token))
+    throw new InputError("HF_TOKEN: has a space or a character that is not ASCII. Copy the token again.");
+  return { folder: dir === undefined ? findModelFolder() : resolve(dir), endpoint, token };
 }

@@ -2,6 +2,7 @@
 
 import { type ChildProcess, execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadEmbedder } from "../../src/cli/embedders.ts";
@@ -14,7 +15,8 @@ import { listenForTest } from "../support/modelFixtures.ts";
 import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 
 function runModel(variables: NodeJS.ProcessEnv, onStart?: (child: ChildProcess) => void): Promise<CliResult> {
-  const env = { ...process.env, ...variables };
+  const inherited = Object.entries(process.env).filter(([name]) => !/_proxy$|^HF_TOKEN$/i.test(name));
+  const env = { ...Object.fromEntries(inherited), ...variables };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, ["--import=tsx", "src/cli/model.ts"], { env }, (_, out, err) =>
       resolve({ code: child.exitCode ?? -1, out, err }),
@@ -24,12 +26,52 @@ function runModel(variables: NodeJS.ProcessEnv, onStart?: (child: ChildProcess) 
 }
 
 it.each([
-  [3, 503],
-  [2, 200],
-])("exits with %i after an empty answer with status %i", async (code, status) => {
-  const HF_ENDPOINT = await listenForTest((_, response) => response.writeHead(status).end());
+  [3, 503, /^Downloading .*\n(.*status 503\. Retry \d of 3 is in 0 s\.\n){3}.*HF_ENDPOINT.*\n$/],
+  [2, 200, /^Downloading .*\n.*HF_ENDPOINT.*\n$/],
+])("exits with %i after an empty answer with status %i", async (code, status, err) => {
+  const HF_ENDPOINT = await listenForTest((_, response) => response.writeHead(status, { "Retry-After": "0" }).end());
   const result = await runModel({ HF_ENDPOINT, REPLICASCOPE_MODEL_DIR: createScratchFolder({}) });
-  expect(result).toEqual({ code, out: "", err: expect.stringMatching(/^Downloading .*\n.*HF_ENDPOINT.*\n$/) });
+  expect(result).toEqual({ code, out: "", err: expect.stringMatching(err) });
+});
+
+describe("behind a proxy", () => {
+  it("forwards plain HTTP, bypasses the hosts in NO_PROXY, and keeps the token from a redirect's target", async () => {
+    const received: unknown[] = [];
+    const storage = await listenForTest(({ headers }, response) => {
+      received.push(["storage", headers.authorization]);
+      response.writeHead(404).end();
+    });
+    const HF_ENDPOINT = await listenForTest((_, response) => response.writeHead(403).end());
+    const proxy = await listenForTest(({ url = "", headers }, response) => {
+      received.push([new URL(url).origin, headers.authorization]);
+      response.writeHead(302, { Location: storage }).end();
+    });
+    const proxies = { http_proxy: new URL(proxy).host, NO_PROXY: new URL(storage).host };
+    const variables = { HF_ENDPOINT, HF_TOKEN: "hf_secret", REPLICASCOPE_MODEL_DIR: createScratchFolder({}) };
+    expect(await runModel({ ...proxies, ...variables })).toMatchObject({ code: 2, err: expect.stringMatching("404") });
+    expect(received).toEqual([
+      [HF_ENDPOINT, "Bearer hf_secret"],
+      ["storage", undefined],
+    ]);
+  });
+
+  it("asks for a tunnel to an HTTPS hub, and reports a refusal without the password", async () => {
+    const received: unknown[] = [];
+    const proxy = createServer().on("connect", ({ url, headers }, socket) => {
+      received.push([url, headers["proxy-authorization"], headers.authorization]);
+      socket.end("HTTP/1.1 407 Proxy Authentication Required\r\n\r\n");
+    });
+    const hub = new URL(await listenForTest((_, response) => response.end())).host;
+    const { code, err } = await runModel({
+      HTTPS_PROXY: (await listenForTest(proxy)).replace("//", "//me:secret%23@"),
+      HF_ENDPOINT: `https://${hub}`,
+      HF_TOKEN: "hf_secret",
+      REPLICASCOPE_MODEL_DIR: createScratchFolder({}),
+    });
+    expect(received).toEqual([[hub, `Basic ${btoa("me:secret#")}`, undefined]]);
+    expect([code, err]).toEqual([3, expect.stringMatching(/\(407\).*check HTTPS_PROXY/)]);
+    expect(err).not.toContain("secret");
+  });
 });
 
 it.runIf(process.platform !== "win32")("leaves nothing behind after Ctrl+C", async () => {

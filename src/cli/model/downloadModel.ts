@@ -2,21 +2,33 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorMessage } from "../../base/formatText.ts";
-import { type DownloadOptions, downloadBytes } from "../../host/boundedDownload.ts";
+import { type Download, type DownloadOptions, downloadBytes } from "../../host/boundedDownload.ts";
 import { MODEL_REPOSITORY, MODEL_REVISION, type ModelFile } from "../../host/modelFiles.ts";
 import { InputError } from "../exit.ts";
 import { findDamage } from "./modelFolder.ts";
+import { findRetrySeconds, MAX_RETRIES, MAX_WAIT_SECONDS } from "./retryDelay.ts";
 
 /** A failure that may pass, or that another network would not have. */
 export class HubUnavailableError extends Error {}
 
-/** Besides the server errors: a firewall's or a proxy's refusal, a timeout and a rate limit. */
-const UNAVAILABLE_STATUSES: readonly number[] = [403, 407, 408, 429];
+/** A firewall's or a proxy's refusal, or a timeout. */
+const BLOCKED_STATUSES: readonly number[] = [403, 407, 408];
 
-export interface HubDownload extends Omit<DownloadOptions, "maxBytes"> {
+export interface Retry {
+  /** The answer that is retried. */
+  readonly status: number;
+  readonly seconds: number;
+  /** Counted from 1. */
+  readonly number: number;
+}
+
+export interface HubDownload extends Pick<DownloadOptions, "maxStallMs" | "onProgress"> {
   /** Has no slash at its end. */
   readonly endpoint: string;
   readonly folder: string;
+  readonly token: string | undefined;
+  readonly hasProxy: boolean;
+  readonly waitToRetry: (retry: Retry) => Promise<void>;
 }
 
 /** Synchronous, so that no signal handler runs while the temporary file exists. */
@@ -31,25 +43,55 @@ export function writeWholeFile(path: string, content: Uint8Array | string): void
   }
 }
 
-/** Node's `fetch` says only "fetch failed", and has the reason in the error's cause. */
+/** Node's `fetch` says only "fetch failed", and has the reason in the error's innermost cause. */
 function describeNetworkError(error: unknown): string {
-  const cause = error instanceof Error ? (error.cause ?? error) : error;
-  return errorMessage(cause instanceof AggregateError ? cause.errors[0] : cause);
+  if (error instanceof AggregateError) return describeNetworkError(error.errors[0]);
+  return error instanceof Error && error.cause ? describeNetworkError(error.cause) : errorMessage(error);
 }
 
-/** Throws a {@link HubUnavailableError}, or an {@link InputError} if the hub lacks the file or sends another one. */
-export async function downloadModelFile(file: ModelFile, { endpoint, folder, ...options }: HubDownload): Promise<void> {
-  const unavailable = (reason: string): HubUnavailableError =>
+/** Retries within the limits. Throws a {@link HubUnavailableError} if the hub remains unavailable. */
+async function requestFile(url: string, file: ModelFile, options: HubDownload): Promise<Download> {
+  const { endpoint, token, hasProxy, waitToRetry, onProgress, maxStallMs } = options;
+  const unavailable = (reason: string, advice: string): HubUnavailableError =>
     new HubUnavailableError(
-      `Could not download ${file.path} from ${endpoint} (${reason}): try again later, or set HF_ENDPOINT to a mirror.`,
+      `Could not download ${file.path} from ${endpoint} (${reason}): ${advice}, or set HF_ENDPOINT to a mirror.`,
     );
+  const networkAdvice = hasProxy
+    ? "check HTTPS_PROXY, HTTP_PROXY and NO_PROXY, try again later"
+    : "try again later, set HTTPS_PROXY if your network has a proxy";
+  // `fetch` drops this header when it follows a redirect to another origin.
+  const headers: Record<string, string> = token === undefined ? {} : { Authorization: `Bearer ${token}` };
+  for (let retries = 0, waitedSeconds = 0; ; retries += 1) {
+    const download = await downloadBytes(url, { maxBytes: file.bytes, headers, maxStallMs, onProgress }).catch(
+      (error: unknown) => {
+        throw unavailable(describeNetworkError(error), networkAdvice);
+      },
+    );
+    const { status } = download.response;
+    if (BLOCKED_STATUSES.includes(status)) throw unavailable(`status ${status}`, networkAdvice);
+    const seconds = findRetrySeconds(download.response, retries, Date.now());
+    if (seconds === undefined) return download;
+    waitedSeconds += seconds;
+    if (retries === MAX_RETRIES || waitedSeconds > MAX_WAIT_SECONDS) {
+      const reason = retries === MAX_RETRIES ? `after ${retries} retries` : `and a request to wait ${seconds} s`;
+      const tokenAdvice = status === 429 && token === undefined ? ", set HF_TOKEN to get your own rate limit" : "";
+      throw unavailable(`status ${status} ${reason}`, `try again later${tokenAdvice}`);
+    }
+    await waitToRetry({ status, seconds, number: retries + 1 });
+  }
+}
+
+/** Throws a {@link HubUnavailableError}, or an {@link InputError} if the hub refuses the file or sends another one. */
+export async function downloadModelFile(file: ModelFile, options: HubDownload): Promise<void> {
+  const { endpoint, folder, token } = options;
   const url = `${endpoint}/${MODEL_REPOSITORY}/resolve/${MODEL_REVISION}/${file.path}`;
-  const { response, bytes } = await downloadBytes(url, { ...options, maxBytes: file.bytes }).catch((error: unknown) => {
-    throw unavailable(describeNetworkError(error));
-  });
-  const { ok, status } = response;
-  if (status >= 500 || UNAVAILABLE_STATUSES.includes(status)) throw unavailable(`status ${status}`);
-  if (!ok) throw new InputError(`${url} answered with status ${status}: set HF_ENDPOINT to a hub that has this model.`);
+  const { response, bytes } = await requestFile(url, file, options);
+  if (!response.ok) {
+    const tokenAdvice =
+      token === undefined ? "set HF_TOKEN to an access token for this hub" : "correct or unset HF_TOKEN";
+    const advice = response.status === 401 ? tokenAdvice : "set HF_ENDPOINT to a hub that has this model";
+    throw new InputError(`${url} answered with status ${response.status}: ${advice}.`);
+  }
   const damage = findDamage(file, bytes);
   if (damage !== undefined)
     throw new InputError(
