@@ -8,10 +8,15 @@ import { choicesIn } from "./fileChoices.ts";
 import { baseName, type DataFileOptions, type DataFileResult } from "./fileReading.ts";
 import { isSavedVectorFile, readSavedVectors } from "./savedVectors.ts";
 
-/**
- * Reads a vector file. If the result does not match the digest `wanted` by a saved run, retries with the parsing rules
- * of earlier model versions, newest first.
- */
+/** The ways in which earlier releases read a file, newest first. */
+function listLegacyRules({ encoding }: VectorReadOptions): readonly VectorReadOptions[] {
+  const models = ([6, 5, 4, 3] as const).map((model) => ({ model }));
+  return encoding === undefined
+    ? models
+    : [{ isLatin1: true }, ...models.flatMap((rules) => [rules, { ...rules, isLatin1: true }])];
+}
+
+/** Reads a vector file. If the result does not match the digest `wanted` by a saved run, tries the legacy rules. */
 export async function readDataFile(
   name: string,
   bytes: Uint8Array,
@@ -21,8 +26,8 @@ export async function readDataFile(
   const now = await readTable(name, bytes, choices);
   if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
   let found = now;
-  for (const model of [6, 5, 4, 3] as const) {
-    const before = await readTable(name, bytes, { ...choices, model });
+  for (const rules of listLegacyRules(choices)) {
+    const before = await readTable(name, bytes, { ...choices, ...rules });
     if (before.ok && before.table.data.digest === wanted) return before;
     if (before.ok && !found.ok) found = before;
   }

@@ -39,17 +39,13 @@ function decoderOf(encoding: string): TextDecoder {
   }
 }
 
-/**
- * Converts text to UTF-8. A byte order mark takes precedence over the user's choice of encoding.
- *
- * Some versions of Node decode windows-1252 as Latin-1, without "€" and curly quotes, unless the decoder has streamed.
- * `isExact` prevents that. Vector files do not use it, because their labels are part of released digests.
- */
-export function asUtf8(
-  bytes: Uint8Array,
-  { encoding, queries = false }: VectorReadOptions,
-  isExact: boolean,
-): Uint8Array {
+/** Gives each byte the character of the same number, so "€" and curly quotes become control characters. */
+function decodeAsCodePoints(bytes: Uint8Array): string {
+  return new TextDecoder("utf-16le").decode(Uint16Array.from(bytes));
+}
+
+/** Converts text to UTF-8. A byte order mark takes precedence over the user's choice of encoding. */
+export function asUtf8(bytes: Uint8Array, { encoding, queries = false, isLatin1 }: VectorReadOptions): Uint8Array {
   const named = encodingFromBom(bytes) ?? encoding;
   if (named === undefined && looksLikeUtf16(bytes)) {
     refuseText("The file seems to be UTF-16 without a byte order mark: choose the encoding utf-16le or utf-16be.");
@@ -57,11 +53,16 @@ export function asUtf8(
   const decoder = decoderOf(named ?? "utf-8");
   // The chosen encoding applies to the data file. A query file may already be UTF-8.
   if (decoder.encoding === "utf-8" || (queries && tryDecodeUtf8(bytes) !== undefined)) return bytes;
-  if (isExact) decoder.decode(new Uint8Array(), { stream: true });
+  // Some versions of Node decode windows-1252 as Latin-1 unless the decoder has streamed.
+  decoder.decode(new Uint8Array(), { stream: true });
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
     try {
-      const text = decoder.decode(bytes.subarray(at, at + CHUNK_BYTES), { stream: at + CHUNK_BYTES < bytes.length });
+      const chunk = bytes.subarray(at, at + CHUNK_BYTES);
+      const text =
+        isLatin1 && decoder.encoding === "windows-1252"
+          ? decodeAsCodePoints(chunk)
+          : decoder.decode(chunk, { stream: at + CHUNK_BYTES < bytes.length });
       pieces.push(new TextEncoder().encode(text));
     } catch {
       refuseText(`The file is not ${decoder.encoding} text: there is an invalid character after byte ${at}.`);

@@ -103,10 +103,7 @@ async function read<Result>(
   const [, signed] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
   if (signed !== undefined) return signed(bytes, choices, content);
   if (!isBinary(bytes, choices))
-    return content.readSheets(
-      content.findSheets(asUtf8(bytes, choices, content.kind === "texts"), ending, choices),
-      choices,
-    );
+    return content.readSheets(content.findSheets(asUtf8(bytes, choices), ending, choices), choices);
   if (named !== undefined) return named(bytes, choices, content);
   // The texts in a dump of MySQL may be bytes.
   const sheets =
