@@ -39,7 +39,7 @@ export function trackProgress(
 export function createEmbeddingApi(source: ModelSource): EmbeddingApi {
   let model: TextEmbedder | undefined;
   let previous: Promise<unknown> = Promise.resolve();
-  // The model runs one text at a time. A load that failed is tried again by the next call.
+  // The model runs one text at a time. A download that failed is tried again by the next call.
   const withModel = <Result>(
     work: (embedder: TextEmbedder) => Promise<Result>,
     onProgress?: OnEmbeddingProgress,

@@ -1,7 +1,7 @@
 /** The main-thread client of `fileReaderService.ts`. Work is cancelled by terminating its worker. */
 import { proxy } from "comlink";
 import { type ReadFileInWorker, unreadableFileResult } from "../data/importing/fileReading.ts";
-import type { EmbeddingService } from "../data/texts/embeddingService.ts";
+import { type EmbeddingService, MODEL_START_ERROR_NAME } from "../data/texts/embeddingService.ts";
 import type { FileReaderApi } from "./fileReaderService.ts";
 import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
 import { launchWorker } from "./workerLauncher.ts";
@@ -45,14 +45,25 @@ export function createFileReader(connect: Connect): ReadFileInWorker {
 export function createEmbeddingService(connect: Connect): EmbeddingService {
   let connection: Connection | undefined;
   let idleTimer: ReturnType<typeof setTimeout> | undefined;
+  let hasFailed = false;
   const cancel = (): void => connection?.end("closed", "it was cancelled.");
-  const call = <Result>(ask: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
+  const call = async <Result>(ask: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
     clearTimeout(idleTimer);
-    if (connection === undefined || connection.ended !== undefined) connection = connect("Embedding stopped");
-    return connection.call(ask).finally(() => {
+    if (connection === undefined || connection.ended !== undefined) {
+      connection = connect("Embedding stopped");
+      hasFailed = false;
+    }
+    try {
+      return await connection.call(ask);
+    } catch (error) {
+      hasFailed ||= error instanceof Error && error.name === MODEL_START_ERROR_NAME;
+      throw error;
+    } finally {
       clearTimeout(idleTimer);
-      if (connection?.inFlight === 0) idleTimer = setTimeout(cancel, MODEL_IDLE_TIMEOUT_MS);
-    });
+      // ONNX Runtime remembers that it failed to start, so only a new worker can try again.
+      if (connection.inFlight === 0 && hasFailed) cancel();
+      else if (connection.inFlight === 0) idleTimer = setTimeout(cancel, MODEL_IDLE_TIMEOUT_MS);
+    }
   };
   return {
     findModelProblem: () => call((api) => api.findModelProblem()),

@@ -1,6 +1,7 @@
 /** Loads all-MiniLM-L6-v2 in a worker, from the folder of the page and from nowhere else. */
 import { errorMessage } from "../base/formatText.ts";
 import { digestOfBytes } from "../data/datasets/digests.ts";
+import { MODEL_START_ERROR_NAME } from "../data/texts/embeddingService.ts";
 import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
 import { downloadBytes, MAX_STALL_MS } from "./boundedDownload.ts";
 import { findKeptFile, keepFiles, type LoadedFile } from "./modelCache.ts";
@@ -12,7 +13,7 @@ export const MAX_WASM_BYTES = 15_000_000;
 const COMMAND = '"npm run model", or "replicascope model" if you installed Replicascope as a package';
 const NOT_DOWNLOADED = `The model is not downloaded yet: on the computer that serves this page, run ${COMMAND}.`;
 const NOT_PUBLISHED =
-  'This site does not offer the model: its owner can add it with "npm run model -- --dir dist/model".';
+  'This site does not offer the model: its owner can add it with "npx --no-install replicascope model --dir dist/model".';
 const NO_CONNECTION = "The model could not be downloaded: check the connection to this page's server and try again.";
 const NO_RUNTIME = "The model's runtime could not be downloaded: check the connection and reload the page.";
 
@@ -103,6 +104,7 @@ export async function loadMiniLm(pageUrl: string, onProgress: (share: number) =>
   try {
     return await runtime.createMiniLm({ wasm: wasm.bytes, model: model.bytes, tokenizer: tokenizer.bytes });
   } catch (cause) {
-    throw new Error(`The model could not start in this browser (${errorMessage(cause)}).`, { cause });
+    const error = new Error(`The model could not start in this browser (${errorMessage(cause)}).`, { cause });
+    throw Object.assign(error, { name: MODEL_START_ERROR_NAME });
   }
 }

@@ -1,6 +1,7 @@
 // Tests the file reader's client and service together, in one thread.
 import { expose } from "comlink";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { MODEL_START_ERROR_NAME } from "../../src/data/texts/embeddingService.ts";
 import { createEmbeddingApi, trackProgress } from "../../src/host/embeddingApi.ts";
 import { createEmbeddingService, createFileReader, MODEL_IDLE_TIMEOUT_MS } from "../../src/host/fileReaderClient.ts";
 import { createFileReaderApi, type FileReaderApi } from "../../src/host/fileReaderService.ts";
@@ -113,6 +114,21 @@ describe("embedding in a worker", () => {
     const outcomes = await Promise.allSettled(["one", "two", "three"].map(api.embedWithModel));
     expect(outcomes.map(({ status }) => status)).toEqual(["rejected", "fulfilled", "fulfilled"]);
     expect(load).toHaveBeenCalledTimes(2);
+  });
+
+  it("replaces a worker whose runtime did not start, but keeps it after another failure", async () => {
+    const embedWithModel = vi
+      .fn()
+      .mockRejectedValueOnce(new Error("The download failed."))
+      .mockRejectedValueOnce(Object.assign(new Error("No memory."), { name: MODEL_START_ERROR_NAME }))
+      .mockImplementation(standInModel.embed);
+    const { workers, connect } = createWorkers({ embedWithModel: (text) => embedWithModel(text) });
+    const embedding = createEmbeddingService(connect);
+    onTestFinished(embedding.cancel);
+    await expect(embedding.embedWithModel("one")).rejects.toThrow("The download failed.");
+    await expect(embedding.embedWithModel("two")).rejects.toThrow("No memory.");
+    await expect(embedding.embedWithModel("three")).resolves.toHaveProperty("vector");
+    expect(workers.map(({ connection }) => connection.ended?.end)).toEqual(["closed", undefined]);
   });
 
   it("shares one worker until it is cancelled or has been idle", async () => {

@@ -5,6 +5,9 @@ import type { Recognition, RecognitionSample } from "./recognition.ts";
 import type { TextEmbedding } from "./textEmbedder.ts";
 import type { EmbeddedFile, TextFile } from "./textFile.ts";
 
+/** Names the error of a runtime that did not start. An error's class does not survive a crossing between threads. */
+export const MODEL_START_ERROR_NAME = "ModelStartError";
+
 /** `share` runs from 0 to 1 in each step. */
 export type EmbeddingProgress =
   | { readonly step: "model"; readonly share: number }
