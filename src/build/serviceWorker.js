@@ -61,7 +61,8 @@ async function kept(address) {
 }
 
 async function newest(request, address) {
-  const answer = fetch(request);
+  // GitHub Pages lets browsers reuse a page for ten minutes, although a deployment has removed that page's assets.
+  const answer = fetch(request, { cache: "no-cache" });
   const waits = [answer.catch(() => undefined)];
   if (NETWORK_TIMEOUT_MS !== undefined) waits.push(new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS)));
   return (await Promise.race(waits)) ?? (await kept(address)) ?? answer;

@@ -1,7 +1,7 @@
 // The service worker: working offline, and yielding when the URL serves something else. Each test starts its own
 // server.
 
-import type { Server } from "node:http";
+import { createServer, type Server } from "node:http";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createPageServer, readPageFiles } from "../../src/cli/pageServer.ts";
@@ -19,13 +19,17 @@ const built = readPageFiles(
 
 let server: Server;
 
-/** Serves `files` on `port`, or on one that is free. Returns the page's address. */
-async function serve(files: ReadonlyMap<string, Uint8Array>, port = 0): Promise<URL> {
-  server = createPageServer(files);
+/** Listens on `port`, or on one that is free. Returns the page's address. */
+async function listen(newServer: Server, port = 0): Promise<URL> {
+  server = newServer;
   await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
   const bound = server.address();
   if (bound === null || typeof bound === "string") throw new Error("The server has no port.");
   return new URL(`http://127.0.0.1:${bound.port}/`);
+}
+
+function serve(files: ReadonlyMap<string, Uint8Array>, port = 0): Promise<URL> {
+  return listen(createPageServer(files), port);
 }
 
 async function endServer(): Promise<void> {
@@ -59,6 +63,25 @@ test("works offline after one visit, and yields to another site served at the sa
   );
   await page.goto(address.href);
   await expect(page).toHaveTitle("Another page");
+});
+
+test("opens the server's page although the server lets browsers reuse the previous one", async ({ page }) => {
+  const pageServer = createPageServer(built);
+  let html = built.get("/index.html");
+  // GitHub Pages sends this header with every file.
+  const headers = { "Content-Type": "text/html", "Cache-Control": "max-age=600" };
+  const address = await listen(
+    createServer((request, response) => {
+      if (request.url === "/") response.writeHead(200, headers).end(html);
+      else pageServer.emit("request", request, response);
+    }),
+  );
+  await visit(page, address);
+  html = Buffer.from("<!doctype html><title>A new version</title><link rel=icon href=data:,>");
+  // A reload would always revalidate.
+  await page.goto("about:blank");
+  await page.goto(address.href);
+  await expect(page).toHaveTitle("A new version");
 });
 
 /** Simulates a new release by renaming every script in the build. */
