@@ -42,7 +42,8 @@ export function createLicensePlugins(): { readonly worker: Plugin; readonly main
       generateBundle(_, bundle) {
         collect(bundle);
         const heading = "# Licenses\n\nThis build bundles the following packages.\n";
-        const source = [heading, ...[...folders].map(formatPackage).sort()].join("\n");
+        const credits = readFileSync(join(import.meta.dirname, "../data/wordVectors/CREDITS.md"), "utf8");
+        const source = [heading, ...[...folders].map(formatPackage).sort(), credits].join("\n");
         this.emitFile({ type: "asset", fileName: "LICENSES.md", source });
       },
     },

@@ -31,6 +31,13 @@ test("the model's runtime is in one chunk of the page and one of the command, wi
   }
 });
 
+test("the licences credit the sources of the word table", () => {
+  for (const file of ["LICENSES.md", "node/LICENSES.md"]) {
+    const credits = readFileSync(join(dist, file), "utf8").split("# Sources of the word table")[1];
+    expect(credits).toMatch(/Universal Sentence Encoder.*Font Awesome.*CC BY 4\.0.*Copyright \d+ by Princeton/s);
+  }
+});
+
 test("the first picture needs exactly the files that count as the first download", async ({ page }) => {
   const counted = new Set(listDownloadFiles(dist, "firstDownload"));
   const served = new Set<string>();
