@@ -54,7 +54,7 @@ export function formatExperimentHelp(name: string | undefined): string {
       groups: [
         { heading: "Common options", options: { ...EXPERIMENT_OPTIONS, merge: { ...MERGE_OPTION, value: "FILES" } } },
       ],
-      example: `${call} compare two-am --set cluster.mode=async,quorum`,
+      example: `${call} compare two-am --set "cluster.mode=async,quorum"`,
       more: HELP_FOOTER,
     });
   }

@@ -144,8 +144,8 @@ describe("replicascope drill", () => {
 
   it.runIf(isLongSuite)("prints what the guide shows", async () => {
     const blocks = listCodeBlocks(readRepositoryFile("docs/guides/failover-drill.md"));
-    const at = blocks.findIndex(({ code }) => code.startsWith("npm run -s drill -- "));
-    const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(5) ?? []);
+    const at = blocks.findIndex(({ code }) => code.startsWith("npx --no-install replicascope drill "));
+    const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(4) ?? []);
     const excerpts = blocks[at + 1]?.code.split(/^…$/m).filter((excerpt) => excerpt.trim() !== "") ?? [];
     expect(excerpts.length).toBeGreaterThan(1);
     for (const excerpt of excerpts) expect(out).toContain(excerpt);

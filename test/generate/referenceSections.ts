@@ -59,7 +59,7 @@ function renderExperiment({ name, about, flags, trials, example }: Experiment): 
     `### ${name}`,
     `${about} By default, it runs ${trials.toLocaleString("en")} trials of each case.`,
     ...(Object.keys(flags).length === 0 ? [] : [renderOptions(flags)]),
-    `\`\`\`sh\nnpm run -s experiment -- ${name} ${example}\n\`\`\``,
+    `\`\`\`sh\nnpx --no-install replicascope experiment ${name} ${example}\n\`\`\``,
   ].join("\n\n");
 }
 

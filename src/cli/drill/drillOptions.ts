@@ -97,8 +97,8 @@ export const DRILL_HELP = formatHelpPage({
   example: [
     `${CALL} --preset opensearch,patroni --find-loss`,
     `${CALL} --preset patroni --suggest`,
-    `${CALL} --preset patroni --set cluster.replicas=3 --set ttl=40 --set synchronous_mode=off,on`,
-    `${CALL} --preset qdrant --set write_consistency_factor=1,2 --set cluster.restartTime=2min`,
+    `${CALL} --preset patroni --set cluster.replicas=3 --set ttl=40 --set "synchronous_mode=off,on"`,
+    `${CALL} --preset qdrant --set "write_consistency_factor=1,2" --set cluster.restartTime=2min`,
     `${CALL} --set shards.count=3 --set shards.machines=4 --set shards.zones=2`,
     `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
     `${CALL} --preset weaviate --max-wrong-answers 1min --max-disagreement 1min`,

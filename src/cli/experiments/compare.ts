@@ -178,7 +178,7 @@ export const compareExperiment: Experiment = {
     "A case wins only if it is no worse on lost writes, failed requests, outages, stale answers and latency. Otherwise the conclusion names the best cases on each concern; the price of machines is not considered.",
     "If you set shards.machines, or set shards.zones to a number, the machines are spread evenly over the zones.",
   ].join(" "),
-  example: "cluster.json --set shards.zones=2,3 --set shards.machines=6,9 --seeds 8",
+  example: 'cluster.json --set "shards.zones=2,3" --set "shards.machines=6,9" --seeds 8',
   subject: "SCENARIO",
   flags: {
     set: {
