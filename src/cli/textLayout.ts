@@ -6,7 +6,8 @@ export const TEXT_COLUMNS = 100;
 
 /** The terminal columns that `text` takes: two for a CJK character or an emoji, and none for a combining mark. */
 export function measureWidth(text: string): number {
-  return stringWidth(text);
+  // The library is far quicker for ASCII text, and this punctuation is as wide as a full stop.
+  return stringWidth(text.replace(/[\u00a0–‘’“”…]/g, "."));
 }
 
 function fillToWidth(text: string, width: number): string {
