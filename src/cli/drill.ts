@@ -2,18 +2,15 @@
 import { formatList } from "../base/formatText.ts";
 import { groupBy } from "../base/groupBy.ts";
 import { removeControlCharacters } from "../data/formats/controlCharacters.ts";
-import { formatDrillMarkdown } from "../drill/drillMarkdown.ts";
 import { planDrill } from "../drill/drillPlan.ts";
 import type { DrillTable, TrialRunner } from "../drill/drillTypes.ts";
-import type { ClusterOrigin } from "./drill/changeFlags.ts";
-import { formatDrillBrief } from "./drill/drillBrief.ts";
 import { buildDrillClusters } from "./drill/drillColumns.ts";
-import { formatDrillDetails, SUGGEST_HINT } from "./drill/drillDetails.ts";
-import { hasLimit, listExceededLimits } from "./drill/drillLimits.ts";
+import { SUGGEST_HINT } from "./drill/drillDetails.ts";
+import { listExceededLimits } from "./drill/drillLimits.ts";
 import { DRILL_HELP, type DrillRequest, readDrillOptions } from "./drill/drillOptions.ts";
+import { formatDrillOutput, wantsRemedy } from "./drill/drillOutput.ts";
 import { buildDrillReport } from "./drill/drillReport.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
-import type { DrillReport } from "./drill/reportTypes.ts";
 import { wrap } from "./drill/tableLayout.ts";
 import { runCommand, warn } from "./exit.ts";
 import { type ProcessPool, withProcessPool } from "./processPool.ts";
@@ -38,29 +35,11 @@ async function runOnAllCores(plan: DrillTable, request: DrillRequest): Promise<D
   try {
     return await withProcessPool((pool: ProcessPool<"drill">) => {
       const runner: TrialRunner = { run: (task, signal) => pool.run({ kind: "drill", task }, signal) };
-      // A program or a build reads no advice, and should not wait for it.
-      const remedy = request.format !== "json" && !hasLimit(request);
-      return executeDrill(plan, { ...request, remedy }, runner, showProgress);
+      return executeDrill(plan, { ...request, remedy: wantsRemedy(request) }, runner, showProgress);
     });
   } finally {
     showProgress("");
   }
-}
-
-function formatOutput(
-  { format, details, suggest }: DrillRequest,
-  outcome: DrillOutcome,
-  report: DrillReport,
-  exceeded: readonly string[],
-  origins: readonly ClusterOrigin[],
-): string {
-  if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
-  if (format === "text")
-    return details
-      ? formatDrillDetails(outcome, exceeded, origins)
-      : formatDrillBrief(outcome, exceeded, suggest, origins);
-  const markdown = formatDrillMarkdown(outcome.table, outcome);
-  return markdown.split("\n").map(removeControlCharacters).join("\n");
 }
 
 async function main(args: readonly string[]): Promise<number> {
@@ -75,7 +54,7 @@ async function main(args: readonly string[]): Promise<number> {
   const outcome = await runOnAllCores(plan, request);
   const report = buildDrillReport(outcome);
   const exceeded = listExceededLimits(report, request).map(removeControlCharacters);
-  process.stdout.write(formatOutput(request, outcome, report, exceeded, clusters));
+  process.stdout.write(formatDrillOutput(request, outcome, report, exceeded, clusters));
   if (request.format !== "text") {
     // Only in a terminal, because a program may take any line on stderr for a problem.
     if (process.stderr.isTTY && outcome.suggestions.length === 0) console.error(SUGGEST_HINT);

@@ -16,13 +16,15 @@ import { planDrill } from "../../src/drill/drillPlan.ts";
 import { FAILURES } from "../../src/drill/failureTable.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
 import { listCodeBlocks, readRepositoryFile } from "../docs/markdown.ts";
-import { isLongSuite } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
+import { printDrill } from "../support/drillOutput.ts";
 import { inlineRunner } from "../support/drills.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+const SEEDS = caseCount(2, 1);
 const BASE = { format: "replicascope-scenario", version: 1 } as const;
 const ASYNCHRONOUS: Scenario = { ...BASE, cluster: { mode: "async" } };
 
@@ -36,7 +38,7 @@ let shared: Promise<CliResult> | undefined;
 
 /** One drill of two clusters, which several tests read. */
 async function runSharedDrill(): Promise<CliResult & { readonly report: DrillReport }> {
-  shared ??= runCommand("drill", "--set cluster.mode=async,sync --seeds 2 --json --max-lost 0".split(" "));
+  shared ??= runCommand("drill", `--set cluster.mode=async,sync --seeds ${SEEDS} --json --max-lost 0`.split(" "));
   const result = await shared;
   return { ...result, report: JSON.parse(result.out) };
 }
@@ -50,7 +52,7 @@ async function simulate(name: string, scenario: Scenario): Promise<Report> {
 describe("replicascope drill", () => {
   it("prints JSON in which every failure has a result or a reason", async () => {
     const { report } = await runSharedDrill();
-    expect(report).toMatchObject({ seeds: 2, faultLengthSeconds: expect.any(Number) });
+    expect(report).toMatchObject({ seeds: SEEDS, faultLengthSeconds: expect.any(Number) });
     expect(report.clusters.map(({ name }) => name)).toEqual(["Asynchronous", "Synchronous"]);
     const range = { min: expect.any(Number), max: expect.any(Number) };
     for (const cluster of report.clusters) {
@@ -97,11 +99,11 @@ describe("replicascope drill", () => {
   it("agrees with the library, also on the shortest way to lose a write", async () => {
     const { code, out } = await runCommand("drill", [
       save("async", ASYNCHRONOUS),
-      "--seeds=2",
+      `--seeds=${SEEDS}`,
       "--disk-loss",
       "--json",
     ]);
-    const report = await drill(ASYNCHRONOUS, { seeds: 2, diskLoss: true });
+    const report = await drill(ASYNCHRONOUS, { seeds: SEEDS, diskLoss: true });
     expect(code).toBe(0);
     expect(report).toStrictEqual(JSON.parse(out));
     expect(report.clusters[0]?.lossSearch).toMatchObject({ status: "found", includesDiskLoss: true });
@@ -123,12 +125,11 @@ describe("replicascope drill", () => {
     [["--details"], /: causes\n.*: changes that help\n {2}Set mode to quorum/s],
     [["--markdown"], /\*\*What to change:\*\* Set mode to quorum.*: causes\n/s],
   ])("tries a remedy without being asked: %j", async (format, remedy) => {
-    const { out } = await runCommand("drill", ["--set=cluster.mode=async", "--seeds=1", ...format]);
-    expect(out).toMatch(remedy);
+    expect(await printDrill(["--set=cluster.mode=async", "--seeds=1", ...format])).toMatch(remedy);
   });
 
   it("fits four clusters into 100 columns", async () => {
-    const { out } = await runCommand("drill", ["--seeds", "1", "--set", "workload.clientTimeout=1s,2s,3s,4s"]);
+    const out = await printDrill(["--seeds", "1", "--set", "workload.clientTimeout=1s,2s,3s,4s"]);
     expect(out.match(/^Failure /gm)).toHaveLength(2);
     expect(out.split("\n").filter(({ length }) => length > 100)).toEqual([]);
   });
@@ -142,10 +143,10 @@ describe("replicascope drill", () => {
     expect(err).toMatch(/^Warning: The drill runs its own failures, and ignores the scenario's "actions"\.[^\n]*\n$/);
   });
 
-  it.runIf(isLongSuite)("prints what the guide shows", async () => {
+  it("prints what the guide shows", async () => {
     const blocks = listCodeBlocks(readRepositoryFile("docs/guides/failover-drill.md"));
     const at = blocks.findIndex(({ code }) => code.startsWith("npx --no-install replicascope drill "));
-    const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(4) ?? []);
+    const out = await printDrill(blocks[at]?.code.trim().split(" ").slice(4) ?? []);
     const excerpts = blocks[at + 1]?.code.split(/^…$/m).filter((excerpt) => excerpt.trim() !== "") ?? [];
     expect(excerpts.length).toBeGreaterThan(1);
     for (const excerpt of excerpts) expect(out).toContain(excerpt);

@@ -5,20 +5,24 @@ import { type DrillReport, drill } from "../../src/cli/library.ts";
 import { PHASE_WORDING } from "../../src/drill/causeWording.ts";
 import { readRepositoryFile } from "../docs/markdown.ts";
 import { runCommand } from "../support/commandLine.ts";
+import { printDrill } from "../support/drillOutput.ts";
 
 const ASYNC = ["--set", "cluster.mode=async", "--seeds", "1"];
 
 async function runJson(...args: string[]): Promise<DrillReport> {
-  const { code, out } = await runCommand("drill", [...args, "--json"]);
-  expect(code).toBe(0);
-  return JSON.parse(out);
+  return JSON.parse(await printDrill([...args, "--json"]));
 }
 
 const failuresOf = ({ clusters }: DrillReport) => present(clusters[0], "a cluster").failures;
 
 let shared: Promise<DrillReport> | undefined;
+
+/** Starts the command, so that its worker processes are compared with the library and with this thread. */
 function runSuggesting(): Promise<DrillReport> {
-  shared ??= runJson(...ASYNC, "--suggest");
+  shared ??= runCommand("drill", [...ASYNC, "--suggest", "--json"]).then(({ code, out }) => {
+    expect(code).toBe(0);
+    return JSON.parse(out);
+  });
   return shared;
 }
 
@@ -68,7 +72,7 @@ it("gives the same in the library, and refuses an option that is no flag", async
 });
 
 it.each([[[]], [["--markdown"]]])("shows the same causes and suggestions as text with %j", async (flags) => {
-  const { out } = await runCommand("drill", [...ASYNC, "--suggest", "--details", ...flags]);
+  const out = await printDrill([...ASYNC, "--suggest", "--details", ...flags]);
   const text = out.replaceAll("\\", "").replace(/\s+/g, " ");
   for (const { cause, suggestions = [] } of failuresOf(await runSuggesting())) {
     expect(text).toContain(cause ?? "");
@@ -84,8 +88,8 @@ it("says in every output what another replica takes in an existing Qdrant collec
   const advice = crash?.suggestions?.find(({ set }) => set.join().startsWith("replication_factor="));
   const { text, source } = present(advice?.caveats[0], "a caveat");
   expect(text).toMatch(/creates no copies of an existing collection.*replicate_shard/);
-  expect((await runCommand("drill", args)).out.replace(/\s+/g, " ")).toContain(`Caveat: ${text} ${source} `);
-  expect((await runCommand("drill", [...args, "--markdown"])).out).toContain(
+  expect((await printDrill(args)).replace(/\s+/g, " ")).toContain(`Caveat: ${text} ${source} `);
+  expect(await printDrill([...args, "--markdown"])).toContain(
     `  - Caveat: ${text.replaceAll("_", "\\_")} [Source](${source})\n`,
   );
 });

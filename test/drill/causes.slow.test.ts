@@ -9,13 +9,13 @@ import { checkSetup, configOfSetup } from "../../src/drill/clusterSetup.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTask, FailureTrial } from "../../src/drill/drillTypes.ts";
 import { restartsOnlyCopy } from "../../src/drill/failureTable.ts";
-import { runFailureTrial } from "../../src/drill/failureTrial.ts";
 import { electsLeader } from "../../src/model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import { caseCount } from "../support/cases.ts";
 import { planSetups } from "../support/drills.ts";
 import { createRandomSetup } from "../support/randomClusters.ts";
+import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 
 const ORDINARY_FAILOVER = {
   "cluster.mode": "async",
@@ -94,7 +94,7 @@ function listProbes(path: string, { cluster, workload, shards }: RunConfig, isRe
 
 function rerun(task: FailureTask, changes: object) {
   const setup = Object.entries(changes).reduce((made, [path, value]) => withOption(made, path, value), task.setup);
-  return checkSetup(setup).ok ? runFailureTrial({ ...task, setup }) : undefined;
+  return checkSetup(setup).ok ? runSharedFailureTrial({ ...task, setup }) : undefined;
 }
 
 function measure(of: BlamedOption["of"], { figures }: FailureTrial) {
@@ -135,7 +135,7 @@ describe("causes in random clusters", () => {
     const setup = createRandomSetup(seed);
     const column = planColumn(setup);
     for (const task of column.cells.flatMap((cell) => listCellTasks(column, cell, seed))) {
-      const trial = runFailureTrial(task);
+      const trial = runSharedFailureTrial(task);
       const { cause, phases, losses, blamed } = explainTrial(trial, column);
       const context = `${task.failure} in ${JSON.stringify(setup)}: ${phases.map(({ kind, seconds }) => `${kind} ${seconds}`)}`;
       const seconds = phases.reduce((sum, phase) => sum + phase.seconds, 0);
@@ -176,7 +176,7 @@ describe("causes in random clusters", () => {
 function runCell(setup: ClusterSetup, failure: FailureId) {
   const column = planColumn(setup);
   const tasks = listCellTasks(column, { id: failure, status: "pending" }, 1);
-  const trials = tasks.map(runFailureTrial);
+  const trials = tasks.map(runSharedFailureTrial);
   const [task, trial] = [present(tasks[0], "a task"), present(trials[0], "a run")];
   return { column, task, trial, cause: describeCause(summarizeCell([trials]), column) };
 }

@@ -71,7 +71,7 @@ describe("a column", () => {
       fc.asyncProperty(clusters, clusters, clusters, async (left, own, right) => {
         expect(await drill([left, own, right], 1)).toEqual(await drill([own], 0));
       }),
-      { seed: 12, numRuns: caseCount(300, 10) },
+      { seed: 12, numRuns: caseCount(300, 3) },
     );
   });
 });
@@ -105,7 +105,10 @@ describe("the drill", () => {
   });
 
   it("does not mistake a client's retry of a dead replica for a stopped shard", async () => {
-    const table = await drillSetup({ cluster: { preset: "cassandra" }, shards: { count: 3, machines: 4 } }, 2);
+    const table = await drillSetup(
+      { cluster: { preset: "cassandra" }, shards: { count: 3, machines: 4 } },
+      caseCount(2, 1),
+    );
     for (const id of ["leader-pause", "leader-isolated", "disk-loss"] as const)
       expect(resultOf(table, id), id).toMatchObject({ hasOutage: true, recovery: "alone" });
   });

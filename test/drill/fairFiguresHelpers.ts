@@ -4,14 +4,14 @@ import { summarizeCell } from "../../src/drill/cellResult.ts";
 import { summarizeDrill } from "../../src/drill/drillHeadline.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, DrillCell } from "../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../src/drill/failureTrial.ts";
 import { formatCell, planSetups } from "../support/drills.ts";
+import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 
 /** Runs only one cell, of the first setup. */
 export function runCell(id: FailureId, ...setups: readonly ClusterSetup[]) {
   const plan = planSetups(setups);
   const column = present(plan.columns[0], "a column");
-  const result = summarizeCell([listCellTasks(column, { id, status: "pending" }, 1).map(runFailureTrial)]);
+  const result = summarizeCell([listCellTasks(column, { id, status: "pending" }, 1).map(runSharedFailureTrial)]);
   const cell: DrillCell = { id, status: "complete", result };
   return {
     ...result,

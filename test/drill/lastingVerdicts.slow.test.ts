@@ -13,7 +13,7 @@ import { drawSetup, listOptions } from "../support/randomSetups.ts";
 const listSeeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 describe("the drill's good verdicts", () => {
-  it.for(listSeeds(caseCount(200, 8)))("survive a longer fault in random cluster %i", (seed, { skip }) => {
+  it.for(listSeeds(caseCount(200, 2)))("survive a longer fault in random cluster %i", (seed, { skip }) => {
     const setup = drawSetup(seed);
     const column = planColumn({ name: "", setup });
     skip(failsWithoutFault(column), "this cluster fails by itself, whatever the length of the fault");

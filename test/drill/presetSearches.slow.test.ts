@@ -6,15 +6,16 @@ import type { FailureId } from "../../src/data/databases/failures.ts";
 import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTrial } from "../../src/drill/drillTypes.ts";
 import { listExplanations } from "../../src/drill/explanationText.ts";
-import { runFailureTrial } from "../../src/drill/failureTrial.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
 import { inlineRunner, planSetups, resultOf } from "../support/drills.ts";
+import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 import { plan } from "./presetSearchesHelpers.ts";
 
 const SHARDS = [undefined, { count: 2, machines: 3 }];
 
 function judge(id: FailureId, setup: ClusterSetup, seed = 1): FailureTrial["searches"] {
-  return runFailureTrial(present(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task")).searches;
+  return runSharedFailureTrial(present(listCellTasks(plan(setup), { id, status: "pending" }, seed)[0], "a task"))
+    .searches;
 }
 
 describe("a frozen node", () => {

@@ -4,14 +4,14 @@ import type { FailureId } from "../../src/data/databases/failures.ts";
 import { summarizeCell } from "../../src/drill/cellResult.ts";
 import { listCellTasks, planColumn } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../src/drill/failureTrial.ts";
 import { describeRecordedRuns } from "../../src/drill/recordedRuns.ts";
 import { readRepositoryFile } from "../docs/markdown.ts";
 import { RECORDED_RUNS, renderRecordedRuns } from "../generate/recordedRuns.ts";
+import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 
 function describeCell(setup: ClusterSetup, id: FailureId): readonly string[] {
   const tasks = listCellTasks(planColumn({ name: "Ours", setup }), { id, status: "pending" }, 1);
-  return describeRecordedRuns(setup, summarizeCell([tasks.map(runFailureTrial)]));
+  return describeRecordedRuns(setup, summarizeCell([tasks.map(runSharedFailureTrial)]));
 }
 
 it("has the figures of every recording", () => {

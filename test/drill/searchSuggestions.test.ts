@@ -1,4 +1,5 @@
 // Suggestions for searches: the remedies, their prices, and what counts as neither.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
@@ -9,12 +10,12 @@ import { compareCells, findResult, isBadCell } from "../../src/drill/suggestions
 import { tryChange } from "../../src/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
 import { describeGain, describePrice } from "../../src/drill/suggestions/suggestionText.ts";
-import { rememberingRunner } from "../support/suggestions.ts";
+import { inlineRunner } from "../support/drills.ts";
 import { NO_REPAIR } from "./searchSuggestionsHelpers.ts";
 
 function runCell(setup: ClusterSetup, failure: FailureId): Promise<DrillColumn> {
   const plan = planColumn({ name: "Ours", setup });
-  return runColumn({ ...plan, cells: plan.cells.filter(({ id }) => id === failure) }, 1, rememberingRunner);
+  return runColumn({ ...plan, cells: plan.cells.filter(({ id }) => id === failure) }, 1, inlineRunner);
 }
 
 describe("Weaviate without repair", () => {
@@ -30,7 +31,7 @@ it("judges a longer refresh interval with the original grace", async () => {
   const original = planColumn({ name: "Ours", setup: {} });
   const plan = planColumn({ name: "Slow", setup: { cluster: { refreshInterval: "10s" } } });
   const change = { title: "", settings: [], replaces: [], caveats: [], plan };
-  const { judged } = await tryChange(original, change, "leader-crash", 1, rememberingRunner);
+  const { judged } = await tryChange(original, change, "leader-crash", 1, inlineRunner);
   expect(findResult(judged, "leader-crash")?.worst.searches.graceSeconds).toBe(2);
   expect(compareCells(await runCell({}, "leader-crash"), judged, "leader-crash")).toContainEqual({
     aspect: "wrongUntilRepair",

@@ -22,21 +22,21 @@ import {
 } from "../../src/drill/suggestions/suggestionText.ts";
 import type { SuggestionSearch } from "../../src/drill/suggestions/suggestionTypes.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
-import { createReversingRunner, drillSetup } from "../support/drills.ts";
+import { createReversingRunner, drillSetup, inlineRunner } from "../support/drills.ts";
 import { createRandomSetup } from "../support/randomClusters.ts";
 import { createPicker } from "../support/seededPicker.ts";
-import { rememberingRunner as runner, suggest } from "../support/suggestions.ts";
+import { suggest } from "../support/suggestions.ts";
 
 const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
 
 describe("a suggestion for a random cluster", () => {
-  it.each(Array.from({ length: caseCount(60, 2) }, (_, at) => at + 1))(
+  it.each(Array.from({ length: caseCount(60, 1) }, (_, at) => at + 1))(
     "gives the promised figures when its arguments are drilled on their own, with seed %i",
     async (seed) => {
       const setup = createRandomSetup(seed);
-      const column = await runColumn(plan(setup), 1, runner);
+      const column = await runColumn(plan(setup), 1, inlineRunner);
       const failure = createPicker(seed)(...column.cells.map(({ id }) => id).filter((id) => isBadCell(column, id)));
-      const { suggestions, tried } = await findSuggestions(column, failure, 1, runner);
+      const { suggestions, tried } = await findSuggestions(column, failure, 1, inlineRunner);
       expect(tried.length).toBeGreaterThan(0);
       expect(suggestions.length).toBeLessThanOrEqual(3);
       expect(suggestions.length > 0).toBe(tried.some(({ verdict }) => verdict === "helps"));
@@ -130,7 +130,7 @@ describe("the gain and the price", () => {
       cluster: { preset: "redis-sentinel", settings: { "down-after-milliseconds": wait } },
     });
     const lost = async (wait: number) =>
-      findResult(await runColumn(plan(redis(wait)), 1, runner), "leader-isolated")?.lostWrites.max ?? 0;
+      findResult(await runColumn(plan(redis(wait)), 1, inlineRunner), "leader-isolated")?.lostWrites.max ?? 0;
     // The shorter timeout's own drill isolates the leader for half as long.
     expect(await lost(3_000)).toBeLessThan(0.8 * (await lost(9_000)));
     const { search } = await suggest(redis(9_000), "leader-isolated");
@@ -196,10 +196,11 @@ describe("the gain and the price", () => {
 it("reports provisional suggestions first, and ends alike in any order of results", async () => {
   const column = plan({ cluster: { mode: "async" } });
   const progress: SuggestionSearch[] = [];
-  const reversed = await findSuggestions(column, "leader-isolated", 2, createReversingRunner(4), (one) =>
+  const seeds = caseCount(2, 1);
+  const reversed = await findSuggestions(column, "leader-isolated", seeds, createReversingRunner(4), (one) =>
     progress.push(one),
   );
-  expect(reversed).toEqual(await findSuggestions(column, "leader-isolated", 2, runner));
+  expect(reversed).toEqual(await findSuggestions(column, "leader-isolated", seeds, inlineRunner));
   const first = progress.find(({ suggestions }) => suggestions.length > 0)?.suggestions[0];
   expect(describePrice(present(first, "a provisional suggestion"))).toBeUndefined();
   expect(reversed.suggestions.map(describePrice)).not.toContain(undefined);

@@ -1,4 +1,5 @@
 // A stricter write setting comes with a spare replica, and no advice promises what real vector databases do not deliver.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import type { FailureId } from "../../src/data/databases/failures.ts";
@@ -9,7 +10,9 @@ import { tryChange } from "../../src/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
 import { listGains } from "../../src/drill/suggestions/rankSuggestions.ts";
 import { listSetArguments } from "../../src/drill/suggestions/suggestionText.ts";
-import { rememberingRunner, suggest } from "../support/suggestions.ts";
+import { caseCount } from "../support/cases.ts";
+import { inlineRunner } from "../support/drills.ts";
+import { suggest } from "../support/suggestions.ts";
 
 const plan = (setup: ClusterSetup) => planColumn({ name: "Ours", setup });
 
@@ -18,9 +21,7 @@ async function listLevelGains(setup: ClusterSetup, level: string, failure: Failu
     listChanges(plan(setup)).find(({ title }) => title.endsWith(` ${level}`)),
     "the change of level",
   );
-  return listGains(await tryChange(plan(setup), change, failure, 1, rememberingRunner), failure).map(
-    ({ aspect }) => aspect,
-  );
+  return listGains(await tryChange(plan(setup), change, failure, 1, inlineRunner), failure).map(({ aspect }) => aspect);
 }
 
 it.each(["qdrant", "weaviate"] as const)("leaves the fitted options of %s alone", (preset) => {
@@ -48,7 +49,7 @@ it.each<[ClusterSetup, readonly string[]]>([
   expect(pairs.map((pair) => listSetArguments(pair).join(" "))).toEqual(sets);
 });
 
-describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (shards) => {
+describe.each([undefined, { count: 2, machines: 3 }].slice(0, caseCount(2, 1)))("with the shards %j", (shards) => {
   it("first suggests three copies and a factor of 2 for Qdrant's lost writes", async () => {
     const [best] = (await suggest({ cluster: { preset: "qdrant" }, shards }, "leader-isolated")).texts;
     expect(best?.set).toBe("cluster.replicas=3 write_consistency_factor=2");

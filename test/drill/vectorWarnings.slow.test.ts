@@ -13,8 +13,7 @@ import type { ClusterSetup, DrillTable } from "../../src/drill/drillTypes.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
 import { listSearchFindings } from "../../src/drill/searches/searchText.ts";
 import { listCellWarnings } from "../../src/drill/warnedResults.ts";
-import { planSetups, resultOf } from "../support/drills.ts";
-import { rememberingRunner } from "../support/suggestions.ts";
+import { inlineRunner, planSetups, resultOf } from "../support/drills.ts";
 
 type Cluster = NonNullable<ClusterSetup["cluster"]>;
 
@@ -27,7 +26,7 @@ function qdrant(copies: number, factor: number): Cluster {
 function drillCell(setup: ClusterSetup, failure: FailureId): Promise<DrillTable> {
   const plan = planSetups([setup]);
   const columns = plan.columns.map((one) => ({ ...one, cells: one.cells.filter(({ id }) => id === failure) }));
-  return runDrill({ ...plan, columns }, rememberingRunner);
+  return runDrill({ ...plan, columns }, inlineRunner);
 }
 
 function render(table: DrillTable) {

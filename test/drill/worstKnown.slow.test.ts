@@ -1,4 +1,5 @@
 // The verdict counts the worst that is known: recorded outcomes, endless wrong answers and outages between searches.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
@@ -19,7 +20,7 @@ import { compareCells, findResult } from "../../src/drill/suggestions/compareCel
 import { describeRealEvidence } from "../../src/drill/suggestions/realEvidence.ts";
 import { listFailureRows } from "../../src/drill/textTable.ts";
 import { findWorstFailure } from "../../src/drill/worstFailure.ts";
-import { rememberingRunner } from "../support/suggestions.ts";
+import { inlineRunner } from "../support/drills.ts";
 
 const QDRANT: ClusterSetup = { cluster: { preset: "qdrant" } };
 const WEAVIATE: ClusterSetup = { cluster: { preset: "weaviate" } };
@@ -35,7 +36,7 @@ const NO_LIMITS: DrillLimits = {
 
 function run(setup: ClusterSetup, failures: readonly FailureId[], seeds = 1): Promise<DrillColumn> {
   const plan = planColumn({ name: "Ours", setup });
-  return runColumn({ ...plan, cells: plan.cells.filter(({ id }) => failures.includes(id)) }, seeds, rememberingRunner);
+  return runColumn({ ...plan, cells: plan.cells.filter(({ id }) => failures.includes(id)) }, seeds, inlineRunner);
 }
 
 function getResult(column: DrillColumn, id: FailureId): CellResult {

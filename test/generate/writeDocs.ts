@@ -7,6 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { formatJsonSchema } from "../../src/data/scenarios/schema.ts";
 import { collectEvidence, scorePreset } from "../real/scoring/evidence.ts";
+import { renderSimulatedCells, SIMULATED_CELLS_FILE } from "../real/scoring/simulatedCells.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "./outagePlot.ts";
 import { REAL_SCORES_FILE, renderRealScores } from "./realScores.ts";
 import { RECORDED_RUNS, renderRecordedRuns } from "./recordedRuns.ts";
@@ -27,6 +28,7 @@ function writeSchema(): void {
 }
 
 function writeScores(): void {
+  writeFileSync(SIMULATED_CELLS_FILE, renderSimulatedCells());
   const evidence = collectEvidence();
   for (const [path, sections] of Object.entries(renderScorePages(evidence))) writePage(path, sections);
   writeFileSync(new URL(OUTAGE_PLOT, ROOT), renderOutagePlot(evidence));

@@ -18,6 +18,7 @@ export const FILE_READERS: readonly (readonly [changed: RegExp, readers: readonl
   [/^docs\/images\//, ["test/docImages/images.test.ts", "test/docs/links.test.ts"]],
   [/^public\/scenario\.schema\.json$/, ["test/data/scenarios/scenario.test.ts"]],
   [/^test\/real\/(recordings|predictions)\//, ["test/real/scoring/recording.ts"]],
+  [/\/simulatedCells\.json$/, ["test/real/scoring/simulatedCells.ts"]],
   [/\.wat$/, ["test/support/assemble.ts"]],
   // Vitest does not follow an import with "?raw".
   [

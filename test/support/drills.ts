@@ -15,17 +15,17 @@ import type {
   TrialTask,
 } from "../../src/drill/drillTypes.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
-import { runTrial } from "../../src/drill/runTrial.ts";
 import { listSearchCounts } from "../../src/drill/searches/searchText.ts";
 import { nameClusters } from "../../src/drill/setupText.ts";
 import { createInThreadPool, WorkerPool } from "../../src/host/workerPool.ts";
+import { runSharedTrial } from "./sharedTrials.ts";
 
-export const inlineRunner: TrialRunner = createInThreadPool(runTrial);
+export const inlineRunner: TrialRunner = createInThreadPool(runSharedTrial);
 
 /** Has `capacity` workers, and finishes the newest of their trials first. */
 export function createReversingRunner(
   capacity: number,
-  play: (task: TrialTask) => TrialResult = runTrial,
+  play: (task: TrialTask) => TrialResult = runSharedTrial,
 ): TrialRunner {
   const running: (() => void)[] = [];
   return new WorkerPool<TrialTask, TrialResult>(capacity, () => ({

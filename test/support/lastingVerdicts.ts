@@ -7,7 +7,7 @@ import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import { chooseAbsenceWithinLag } from "../../src/drill/drillTiming.ts";
 import type { CellResult, DrillColumn, FailureTask } from "../../src/drill/drillTypes.ts";
 import { FAILURES } from "../../src/drill/failureTable.ts";
-import { runFailureTrial } from "../../src/drill/failureTrial.ts";
+import { runSharedFailureTrial } from "./sharedTrials.ts";
 
 const LENGTH_FACTOR = 5;
 
@@ -27,7 +27,9 @@ function lengthenAbsence(task: FailureTask): FailureTask {
 
 /** True if the drill's first row already shows that the cluster stops or loses writes. */
 export function failsWithoutFault(column: DrillColumn): boolean {
-  const result = summarizeCell([listCellTasks(column, { id: "none", status: "pending" }, 1).map(runFailureTrial)]);
+  const result = summarizeCell([
+    listCellTasks(column, { id: "none", status: "pending" }, 1).map(runSharedFailureTrial),
+  ]);
   return hasLoss(result) || result.recovery !== "alone";
 }
 
@@ -36,14 +38,14 @@ export function listBrokenPromises(column: DrillColumn): readonly string[] {
   return column.cells.flatMap((cell) => {
     const tasks = listCellTasks(column, cell, 1);
     if (tasks.length === 0) return [];
-    const trials = tasks.map(runFailureTrial);
+    const trials = tasks.map(runSharedFailureTrial);
     const result = summarizeCell([trials]);
     const broken = hasLoss(result) && result.risks.length === 0 ? ["no risk of a loss"] : [];
     const promises = listPromises(result);
     if (promises.length > 0 && FAILURES[cell.id].ending !== "itself") {
       const faultLength = micros(LENGTH_FACTOR * Math.max(...trials.map((trial) => trial.faultLength)));
       const kept = listPromises(
-        summarizeCell([tasks.map((task) => runFailureTrial({ ...lengthenAbsence(task), faultLength }))]),
+        summarizeCell([tasks.map((task) => runSharedFailureTrial({ ...lengthenAbsence(task), faultLength }))]),
       );
       broken.push(...promises.filter((promise) => !kept.includes(promise)));
     }

@@ -8,6 +8,7 @@ import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
 import { ScriptedRun } from "../../../src/drill/scriptedRun.ts";
 import { caseCount } from "../../support/cases.ts";
 import { drawSetup } from "../../support/randomSetups.ts";
+import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 
 const listSeeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 const SHARDS = { count: 2, machines: 4 };
@@ -46,7 +47,7 @@ describe.each([...HARD_CASES, ...listSeeds(caseCount(150, 6)).flatMap(drawTask)]
   it("has the same verdict with a full comparison and the full wait", () => {
     const judge = (one: FailureTask) => {
       const { wrongSeconds, agreementSeconds, worstAnswer, onlyIsolated, example, spans } =
-        runFailureTrial(one).searches;
+        runSharedFailureTrial(one).searches;
       const wrong = spans.filter(({ state }) => state === "wrong");
       return { wrongSeconds, agreementSeconds, worstAnswer, onlyIsolated, example, wrong };
     };
@@ -59,7 +60,7 @@ describe.each([{}, { shards: SHARDS }])("with %j", (layout) => {
     for (const seed of listSeeds(caseCount(10, 1))) {
       const [trial] = listTasks({ cluster: { preset: name }, ...layout }, seed)
         .slice(0, 1)
-        .map(runFailureTrial);
+        .map(runSharedFailureTrial);
       expect(trial).toMatchObject({
         failure: "none",
         searches: { outageSeconds: 0, wrongSeconds: 0, agreementSeconds: 0 },
@@ -71,7 +72,7 @@ describe.each([{}, { shards: SHARDS }])("with %j", (layout) => {
   it.each(listSeeds(caseCount(18, 2)))("linearizable reads are never wrong with seed %i", (seed) => {
     const mode = (["sync", "quorum", "async"] as const)[seed % 3];
     const cluster = { mode, readPolicy: "linearizable", ...(seed % 2 === 0 && { refreshInterval: "1s" }) } as const;
-    for (const { searches, failure } of listTasks({ cluster, ...layout }, seed).map(runFailureTrial)) {
+    for (const { searches, failure } of listTasks({ cluster, ...layout }, seed).map(runSharedFailureTrial)) {
       expect(searches.wrongSeconds, failure).toBe(0);
       expect(
         searches.spans.map(({ state }) => state),
@@ -93,7 +94,7 @@ it.each([
 ] as const)("with %j, an isolated replica is %s", (options, state) => {
   const trials = listTasks({ cluster: { mode: "quorum", replicas: 3, ...options } })
     .filter(({ failure }) => failure === "leader-isolated")
-    .map(runFailureTrial);
+    .map(runSharedFailureTrial);
   const spans = trials.map(({ searches: { spans, repairAt } }) =>
     spans.findLast(({ member, from }) => member === "r1" && from < repairAt),
   );

@@ -5,11 +5,11 @@ import { summarizeCell } from "../../../src/drill/cellResult.ts";
 import { summarizeDrill } from "../../../src/drill/drillHeadline.ts";
 import { listCellTasks } from "../../../src/drill/drillPlan.ts";
 import type { ClusterSetup } from "../../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
 import { explainSearches } from "../../../src/drill/searches/searchCauseText.ts";
 import { describeSearches, listSearchFindings } from "../../../src/drill/searches/searchText.ts";
 import { losesLateAnswers } from "../../../src/drill/suggestions/compareSearches.ts";
 import { planSetups } from "../../support/drills.ts";
+import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 
 const UNREPAIRED = { preset: "weaviate", settings: { asyncEnabled: false } } as const;
 
@@ -17,7 +17,7 @@ function runCell(setup: ClusterSetup, id: FailureId, seed = 1) {
   const plan = planSetups([setup]);
   const [column] = plan.columns;
   if (column === undefined) throw new Error("no column");
-  const result = summarizeCell([listCellTasks(column, { id, status: "pending" }, seed).map(runFailureTrial)]);
+  const result = summarizeCell([listCellTasks(column, { id, status: "pending" }, seed).map(runSharedFailureTrial)]);
   const { worst } = result.searches;
   const columns = [{ ...column, cells: [{ id, status: "complete", result } as const] }];
   return {

@@ -3,17 +3,19 @@ import { present } from "../../../src/base/assert.ts";
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { buildDrillClusters } from "../../../src/cli/drill/drillColumns.ts";
 import { planDrill } from "../../../src/drill/drillPlan.ts";
-import { caseCount } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { REAL_PRESETS } from "../adapters/realDatabases.ts";
 import { nameCell, readRecording } from "../scoring/recording.ts";
 import { buildPrediction, checkNewFile, checkUnseen, explainMismatch } from "./evidenceFiles.ts";
 import { planBatch } from "./planBatch.ts";
 import { readRealOptions } from "./realOptions.ts";
 
-function plan(line: string) {
+/** Planning simulates each failure, so outside the long suite the drill has only the failures in `needed`. */
+function plan(line: string, needed?: readonly string[]) {
   const request = readRealOptions(line.split(" "));
   const column = present(planDrill(buildDrillClusters(request)).columns[0], "a column");
-  return planBatch(column, request);
+  const cells = column.cells.filter(({ id }) => isLongSuite || (needed?.includes(id) ?? true));
+  return planBatch({ ...column, cells }, request);
 }
 
 const planOne = (line: string) => present(plan(line).runs[0], "a run").plan;
@@ -87,6 +89,7 @@ describe("the real runs of a drill", () => {
   it("place shards, and say which failure a built-in controller cannot have", () => {
     const batch = plan(
       "--preset opensearch --set number_of_shards=2 --set shards.machines=3 --set cluster.controller.members=shared",
+      ["controller-down", "leader-restart"],
     );
     expect(batch.control.plan.layout.shards).toEqual([
       ["m1", "m2"],
@@ -96,7 +99,10 @@ describe("the real runs of a drill", () => {
   });
 
   it("give Cassandra its settings and a ring, and say why it cannot lose a disk", () => {
-    const batch = plan("--preset cassandra --set nodes=4 --set replication_factor=2 --set consistency=ONE");
+    const batch = plan("--preset cassandra --set nodes=4 --set replication_factor=2 --set consistency=ONE", [
+      "disk-loss",
+      "leader-restart",
+    ]);
     const { settings, shards } = batch.control.plan.layout;
     expect(settings).toEqual({ replication_factor: 2, consistency: "ONE", hinted_handoff_enabled: true });
     expect(shards.map((names) => names.join())).toEqual(["m1,m2", "m2,m3", "m3,m4", "m4,m1"]);

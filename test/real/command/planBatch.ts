@@ -9,10 +9,10 @@ import { configOfSetup, withRestartTime } from "../../../src/drill/clusterSetup.
 import { listCellTasks, planColumn } from "../../../src/drill/drillPlan.ts";
 import { chooseExtendedLength } from "../../../src/drill/drillTiming.ts";
 import type { DrillCell, DrillColumn, FailureTask, FailureTrial } from "../../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
 import { restartTimeOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { LIMITS } from "../../../src/model/protocol/config/limits.ts";
 import { listMemberMachines } from "../../../src/model/protocol/controller/controllerMembers.ts";
+import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 import type { RealDatabase } from "../adapters/realDatabases.ts";
 import type { RunPlan } from "../rig/layout.ts";
 import { MAX_WATCH } from "../rig/searchWatch.ts";
@@ -67,12 +67,12 @@ function estimateSecondsAfterRepair({ searches }: FailureTrial, plan: RunPlan, {
 
 function planTask(task: FailureTask, database: RealDatabase, extraSettings: SettingValues): PlannedRun {
   const { failure, leadsController, absence, seed } = task;
-  const trial = runFailureTrial(task);
+  const trial = runSharedFailureTrial(task);
   const plan = planRun(trial, database, extraSettings);
   const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
   const isExtendable = plan.repairAt !== undefined && extended > trial.faultLength;
   const longer = isExtendable
-    ? planRun(runFailureTrial({ ...task, faultLength: extended }), database, extraSettings)
+    ? planRun(runSharedFailureTrial({ ...task, faultLength: extended }), database, extraSettings)
     : undefined;
   const lastStep = toSeconds((longer ?? plan).steps.at(-1)?.at ?? ZERO);
   if (lastStep > MAX_FAULT_SECONDS)

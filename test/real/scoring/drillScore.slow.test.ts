@@ -7,14 +7,14 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { findAppliedPreset } from "../../../src/data/scenarios/databases/presetOptions.ts";
-import { planColumn } from "../../../src/drill/drillPlan.ts";
+import { DEFAULT_DRILL_SEEDS, planColumn } from "../../../src/drill/drillPlan.ts";
 import { presetOfSetup } from "../../../src/drill/setupChanges.ts";
 import { readRepositoryFile } from "../../docs/markdown.ts";
 import { OUTAGE_PLOT, renderOutagePlot } from "../../generate/outagePlot.ts";
 import { REAL_SCORES_FILE, renderRealScores } from "../../generate/realScores.ts";
 import { regenerateSections } from "../../generate/referenceSections.ts";
 import { renderScorePages } from "../../generate/scorePages.ts";
-import { isLongSuite } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { collectEvidence, collectEvidenceOf, listChangedCells, listExplainedIds, scorePreset } from "./evidence.ts";
 import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
 import { predictCell } from "./predictCell.ts";
@@ -22,33 +22,60 @@ import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./predictio
 import { findStartSeconds } from "./recordedTimes.ts";
 import { listRecordingNames, readRecording } from "./recording.ts";
 import { listUnwarnedPromises, scoreCell } from "./scoreRecording.ts";
+import { listOutdatedCells, readSimulatedCells } from "./simulatedCells.ts";
 import { summarizeReal } from "./writeFigures.ts";
 
 const knownMisses = KNOWN_MISSES.flatMap(listExplainedIds);
 
-/** `test:all` scores each database with its defaults, and all recordings of etcd, which are quick to simulate. */
-const RECORDINGS = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
-const FULLY_SCORED_PRESETS = PRESETS.filter(({ name }) => isLongSuite || name === "etcd");
+const SLOWER_ETCD = { cluster: { preset: "etcd", settings: { "election-timeout": 9_000 } } } as const;
 
-describe.each(RECORDINGS)("the drill against the recording %s", (name) => {
+const saved = readSimulatedCells();
+const evidence = collectEvidence();
+
+/** `test:all` simulates each database with its defaults, and all recordings of etcd, with one seed. */
+const SIMULATED = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
+
+describe("the saved results", () => {
+  it.each(SIMULATED)("are the simulator's for %s", (name) => {
+    for (const seeds of isLongSuite ? (["firstSeed", "allSeeds"] as const) : (["firstSeed"] as const))
+      expect(listOutdatedCells(saved, readRecording(name), seeds), "Run npm run docs:generate -- scores").toEqual([]);
+  });
+
+  it("are outdated if the simulator gives another result, and missing for a new cell", () => {
+    const recording = readRecording("etcd-defaults");
+    const crash = { ...recording, cells: recording.cells.filter(({ failure }) => failure === "leader-crash") };
+    for (const seeds of ["firstSeed", "allSeeds"] as const) {
+      expect(listOutdatedCells(saved, crash, seeds)).toEqual([]);
+      expect(listOutdatedCells(saved, { ...crash, setup: SLOWER_ETCD }, seeds)).toEqual([
+        "etcd-defaults: leader-crash",
+      ]);
+    }
+    expect(() => listOutdatedCells(saved, { ...crash, name: "new" }, "firstSeed")).toThrow("docs:generate");
+  });
+});
+
+describe.each(listRecordingNames())("the drill against the recording %s", (name) => {
+  const own = evidence.filter(({ recording }) => recording.name === name);
+
   it("agrees in every cell but the known misses", () => {
-    expect(listChangedCells(collectEvidenceOf(readRecording(name)), knownMisses)).toEqual([]);
+    expect(own).not.toEqual([]);
+    expect(listChangedCells(own, knownMisses)).toEqual([]);
   });
 
   it("promises nothing that the cluster did not keep, unless the cell warns of it", () => {
-    const promises = collectEvidenceOf(readRecording(name)).flatMap(({ id, recording, today }) =>
-      listUnwarnedPromises(recording, today).map((promise) => `${id}: ${promise}`),
+    const promises = own.flatMap(({ id, recording, today }) =>
+      listUnwarnedPromises(recording, today, caseCount(DEFAULT_DRILL_SEEDS, 1)).map((promise) => `${id}: ${promise}`),
     );
     expect(promises).toEqual([]);
   });
 });
 
 describe("the check of a recording", () => {
-  const recording = readRecording("etcd-defaults");
+  const whole = readRecording("etcd-defaults");
+  const recording = { ...whole, cells: whole.cells.filter(({ failure }) => failure === "leader-crash") };
 
   it("fails if a cell stops agreeing", () => {
-    const slower = { cluster: { preset: "etcd", settings: { "election-timeout": 9_000 } } } as const;
-    const changed = listChangedCells(collectEvidenceOf({ ...recording, setup: slower }), knownMisses);
+    const changed = listChangedCells(collectEvidenceOf({ ...recording, setup: SLOWER_ETCD }), knownMisses);
     expect(changed).toContain("etcd-defaults: leader-crash (writes) does not agree");
   });
 
@@ -127,12 +154,11 @@ describe("the predictions", () => {
 });
 
 describe("the published scores", () => {
-  it.runIf(isLongSuite)("keep the 78 cells from the busy machine", () => {
-    expect(collectEvidence().filter(({ kind }) => kind === "busy")).toHaveLength(78);
+  it("keep the 78 cells from the busy machine", () => {
+    expect(evidence.filter(({ kind }) => kind === "busy")).toHaveLength(78);
   });
 
-  it.runIf(isLongSuite)("explain each miss once, including each prediction that missed", () => {
-    const evidence = collectEvidence();
+  it("explain each miss once, including each prediction that missed", () => {
     const missed = evidence.filter(({ today }) => today.misses.length > 0);
     expect(knownMisses.toSorted()).toEqual(missed.map(({ id }) => id).toSorted());
     const repaired = evidence.filter((cell) => cell.asPredicted?.misses.length && !missed.includes(cell));
@@ -148,17 +174,13 @@ describe("the published scores", () => {
     expect(preset.realScore?.searches !== undefined).toBe(runs.some(({ searches }) => searches !== undefined));
   });
 
-  it.each(FULLY_SCORED_PRESETS)("are in the label of $name", (preset) => {
-    const evidence = RECORDINGS.map(readRecording)
-      .filter(({ setup }) => presetOfSetup(setup) === preset)
-      .flatMap(collectEvidenceOf);
-    const scores = renderRealScores((one) => (one === preset ? scorePreset(evidence, preset) : one.realScore));
+  it("are in the presets' labels", () => {
+    const scores = renderRealScores((preset) => scorePreset(evidence, preset));
     expect(readRepositoryFile(REAL_SCORES_FILE), "Run npm run docs:generate").toBe(scores);
-    expect(preset.realScore).toEqual(scorePreset(evidence, preset));
+    for (const preset of PRESETS) expect(preset.realScore, preset.name).toEqual(scorePreset(evidence, preset));
   });
 
-  it.runIf(isLongSuite)("are up to date in the manual", () => {
-    const evidence = collectEvidence();
+  it("are up to date in the manual", () => {
     for (const [path, sections] of Object.entries(renderScorePages(evidence))) {
       const page = readRepositoryFile(path);
       expect(page, "Run npm run docs:generate").toBe(regenerateSections(page, sections));

@@ -8,8 +8,9 @@ import { presetOfSetup } from "../../../src/drill/setupChanges.ts";
 import { type ExplainedCells, FITTED_CELLS } from "./knownMisses.ts";
 import { readPrediction, scorePrediction } from "./prediction.ts";
 import { listRecordingNames, nameCell, type Recording, readRecording } from "./recording.ts";
-import { type CellScore, countAgreements, scoreRecording } from "./scoreRecording.ts";
+import { type CellScore, countAgreements, scoreCell, scoreRecording } from "./scoreRecording.ts";
 import { SIDES, type Side } from "./scoringRule.ts";
+import { findSimulatedCell, readSimulatedCells } from "./simulatedCells.ts";
 
 /**
  * - "prediction": the simulated result was committed before the real runs.
@@ -48,12 +49,13 @@ export function selectSide(evidence: readonly Evidence[], side: Side): readonly 
   return evidence.filter(({ today }) => today.side === side);
 }
 
-export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
+/** Simulates the recording, unless its `scores` are given. */
+export function collectEvidenceOf(recording: Recording, scores = scoreRecording(recording)): readonly Evidence[] {
   const prediction = readPrediction(recording.name);
   const predicted = prediction === undefined ? [] : scorePrediction(prediction, recording);
   const otherwise = !recording.scored ? "unscored" : recording.busyMachine ? "busy" : "calibration";
   const preset = present(presetOfSetup(recording.setup), "the recording's preset");
-  return scoreRecording(recording).map((today) => {
+  return scores.map((today) => {
     const id = identify(`${recording.name}: ${nameCell(today.cell)}`, today.side);
     const asPredicted = predicted.find(({ cell, side }) => cell === today.cell && side === today.side);
     const isFitted = FITTED_CELLS.flatMap(listExplainedIds).includes(id);
@@ -62,8 +64,17 @@ export function collectEvidenceOf(recording: Recording): readonly Evidence[] {
   });
 }
 
+/** Scores every recording against the saved results of the simulator. */
 export function collectEvidence(): readonly Evidence[] {
-  return listRecordingNames().map(readRecording).flatMap(collectEvidenceOf);
+  const saved = readSimulatedCells();
+  return listRecordingNames()
+    .map(readRecording)
+    .flatMap((recording) => {
+      const scores = recording.cells.flatMap((cell) =>
+        scoreCell(cell, findSimulatedCell(saved, recording, cell).allSeeds),
+      );
+      return collectEvidenceOf(recording, scores);
+    });
 }
 
 export function toScore(scores: readonly CellScore[]): Score {

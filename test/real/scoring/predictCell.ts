@@ -4,22 +4,12 @@ import { assert, present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { listCellTasks } from "../../../src/drill/drillPlan.ts";
 import type { DrillColumn, FailureTask, FailureTrial } from "../../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
 import { withdrawAgreement } from "../../../src/drill/warnedResults.ts";
+import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 import { type RunTimes, withRecordedTimes } from "./recordedTimes.ts";
 import type { CellKey, RecordedCell } from "./recording.ts";
 import { type PredictedSearchFigures, summarizePredictedSearches } from "./searchFigures.ts";
 import { type RunFigures, summarizePrediction, type WriteFigures } from "./writeFigures.ts";
-
-/** The runs of a cell, and the cells of one failure, mostly need the same trials. */
-const trialsByTask = new Map<string, FailureTrial>();
-
-function runOnce(task: FailureTask): FailureTrial {
-  const key = JSON.stringify(task);
-  const trial = trialsByTask.get(key) ?? runFailureTrial(task);
-  trialsByTask.set(key, trial);
-  return trial;
-}
 
 /** The drill's own tasks, with the recorded times wherever those decide the result. */
 export function listTasks(
@@ -69,7 +59,7 @@ export function runCellTrials(
   const runs = cell.runs ?? [undefined];
   return runs.map((run) => {
     const tasks = Array.from({ length: seeds }, (_, at) => listTasks(column, cell, run, at + 1)).flat();
-    const trials = tasks.map(runOnce).filter((trial) => matchesController(cell.ledController, trial));
+    const trials = tasks.map(runSharedFailureTrial).filter((trial) => matchesController(cell.ledController, trial));
     assert(trials.length > 0, `${column.name}: no trial of ${cell.failure} has ledController "${cell.ledController}"`);
     return trials.map((trial) => withdrawAgreement(trial, column));
   });

@@ -51,16 +51,21 @@ export function scoreCell(
   return [scoreWrites(cell, writes), ...(searches ? [scoreSearches(cell, searches)] : [])];
 }
 
-/** Compares a recording with today's simulator. */
-export function scoreRecording(
-  { name, setup, overrides, cells }: Pick<Recording, "name" | "setup" | "overrides" | "cells">,
+type RecordedCells = Pick<Recording, "name" | "setup" | "overrides" | "cells">;
+
+/** What today's simulator says of one recorded cell. */
+export function simulateCell(
+  { name, setup, overrides }: RecordedCells,
+  cell: RecordedCell,
   seeds = DEFAULT_DRILL_SEEDS,
-): readonly CellScore[] {
-  const column = applyOverrides(planColumn({ name, setup }), overrides);
-  return cells.flatMap((cell) => {
-    const hasSearches = cell.runs.some(({ searches }) => searches !== undefined);
-    return scoreCell(cell, predictCell(column, cell, seeds, hasSearches));
-  });
+): CellPrediction {
+  const hasSearches = cell.runs.some(({ searches }) => searches !== undefined);
+  return predictCell(applyOverrides(planColumn({ name, setup }), overrides), cell, seeds, hasSearches);
+}
+
+/** Compares a recording with today's simulator. */
+export function scoreRecording(recording: RecordedCells, seeds = DEFAULT_DRILL_SEEDS): readonly CellScore[] {
+  return recording.cells.flatMap((cell) => scoreCell(cell, simulateCell(recording, cell, seeds)));
 }
 
 const EXCUSING_ERRORS: Readonly<Record<FalsePromise, WarnedError>> = {

@@ -2,24 +2,17 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { drillLinkFragment, type LinkedCluster } from "../../../../../src/drill/drillLink.ts";
-import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../../src/drill/drillTypes.ts";
-import { runTrial } from "../../../../../src/drill/runTrial.ts";
+import type { OpenTrialPool, TrialTask } from "../../../../../src/drill/drillTypes.ts";
 import { createInThreadPool } from "../../../../../src/host/workerPool.ts";
 import { createWorkers } from "../../../../support/drillWorkers.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
+import { runSharedTrial } from "../../../../support/sharedTrials.ts";
 
 const ASYNC: LinkedCluster = { name: "Async", setup: { cluster: { mode: "async" } } };
 
-const results = new Map<string, TrialResult>();
-
 /** The first seed stands for all, which keeps the tests quick. */
 const openQuickPool: OpenTrialPool = () =>
-  createInThreadPool((given: TrialTask) => {
-    const task = given.kind === "failure" ? { ...given, seed: 1 } : given;
-    const result = results.get(JSON.stringify(task)) ?? runTrial(task);
-    results.set(JSON.stringify(task), result);
-    return result;
-  });
+  createInThreadPool((task: TrialTask) => runSharedTrial(task.kind === "failure" ? { ...task, seed: 1 } : task));
 
 async function renderDrill(clusters: readonly LinkedCluster[], openTrialPool = openQuickPool) {
   const app = await renderApp({ shows: "plain", openTrialPool });

@@ -9,7 +9,6 @@ import type { ScenarioFile } from "../../../../../src/data/scenarios/schema.ts";
 import { listCellTasks } from "../../../../../src/drill/drillPlan.ts";
 import { formatOutage } from "../../../../../src/drill/drillText.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../../../src/drill/failureTrial.ts";
 import { runSequenceTrial } from "../../../../../src/drill/sequenceTrial.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
 import { createRun, replay } from "../../../../../src/model/history/replay.ts";
@@ -38,6 +37,7 @@ import { isLongSuite } from "../../../../support/cases.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { captureRunFrame } from "../../../../support/narrationChecker.ts";
 import { captureShardedFrame } from "../../../../support/shardedClusters.ts";
+import { runSharedFailureTrial } from "../../../../support/sharedTrials.ts";
 
 const FRAME_INTERVAL = millis(250);
 const CLAIMS_AVAILABILITY = /Writes continue|All shards are available/;
@@ -79,7 +79,7 @@ function watchFailure(setup: ClusterSetup, failure: FailureId) {
     "a cell",
   );
   return listCellTasks(column, cell, 1).map((task) => {
-    const trial = runFailureTrial(task);
+    const trial = runSharedFailureTrial(task);
     const result = createWriteResult(trial, column);
     return { trial, result, screens: watch(trial.scenario, result) };
   });
@@ -207,7 +207,7 @@ it.each([
     "a cell",
   );
   // Later seeds move the fault within the repair interval.
-  const trial = runFailureTrial(present(listCellTasks(column, cell, 4).at(-1), "a task"));
+  const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 4).at(-1), "a task"));
   const { scenario, faultAt, example, endsAt } = trial.searches;
   const result = createSearchResult(trial, column);
   const screens = watch(scenario, result);

@@ -7,7 +7,6 @@ import type { FailureId } from "../../../../../src/data/databases/failures.ts";
 import { scenarioOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import { listCellTasks } from "../../../../../src/drill/drillPlan.ts";
 import type { ClusterSetup, TrialSearches } from "../../../../../src/drill/drillTypes.ts";
-import { runFailureTrial } from "../../../../../src/drill/failureTrial.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
 import { seekTo } from "../../../../../src/view/controllers/seek.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
@@ -18,6 +17,7 @@ import { INITIAL_SEARCH } from "../../../../../src/view/store/search/searchState
 import { watchCell } from "../../../../../src/view/ui/views/drill/watchTrial.ts";
 import { planSetups } from "../../../../support/drills.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
+import { runSharedFailureTrial } from "../../../../support/sharedTrials.ts";
 
 const NO_REPAIR: ClusterSetup = { cluster: { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } };
 const MARKS = { missing: "missing", deleted: "ghost", outdated: "outdated" } as const;
@@ -32,7 +32,7 @@ async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<
     column.cells.find(({ id }) => id === failure),
     "a cell",
   );
-  const trial = runFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
+  const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
   const page = await createHeadlessPage(fastClock);
   page.store.setState({ picture: "drill", sheetOpen: false });
   await watchCell(page, {
