@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Page } from "@playwright/test";
 import type { AxeResults, RunOptions, Spec } from "axe-core";
+import { isLongSuite } from "../support/cases.ts";
 import { expect } from "./fixtures.ts";
 
 const source = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -18,16 +19,23 @@ interface Axe {
 interface AuditOptions {
   /** A selector for the element to audit. Defaults to the whole page. */
   readonly within?: string;
+  /** Whether to check the colour contrast in the other theme too. The long suite always does. */
+  readonly inBothThemes?: true;
 }
 
-/** Fails on any violation, labelled with `state`. The other theme is checked only for colour contrast. */
-export async function expectAccessible(page: Page, state: string, { within }: AuditOptions = {}): Promise<void> {
+/** Fails on any violation, labelled with `state`. */
+export async function expectAccessible(
+  page: Page,
+  state: string,
+  { within, inBothThemes }: AuditOptions = {},
+): Promise<void> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(`${source}; 0`);
   // An outdated diagram is dimmed for a moment, which can begin in the middle of an audit.
   await page.evaluate(() => document.documentElement.style.setProperty("--outdated-opacity", "1"));
   // Text is fitted to a new layout only when the browser renders, and may overflow until then.
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   expect(await runAxe(page, within, undefined), state).toEqual([]);
+  if (!inBothThemes && !isLongSuite) return;
   await changeTheme(page);
   expect(await runAxe(page, within, ["color-contrast"]), `${state}, in the other theme`).toEqual([]);
   await changeTheme(page);

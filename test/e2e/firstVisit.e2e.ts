@@ -35,7 +35,8 @@ test("opens a running cluster with one worker per replica, without errors or thi
     expect(policy?.replace("'wasm-unsafe-eval'", "")).not.toContain("unsafe");
   });
 
-  await test.step("passes the accessibility audit", () => expectAccessible(page, "the first picture"));
+  await test.step("passes the accessibility audit", () =>
+    expectAccessible(page, "the first picture", { inBothThemes: true }));
 
   // Protocol marks include the number of vectors.
   await page.keyboard.press("i");

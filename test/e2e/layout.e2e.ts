@@ -69,15 +69,16 @@ test("at 1440x900 the stage area keeps 60% of the page with search results open,
 
 test("the stage and every panel pass the accessibility audit", async ({ still: page }) => {
   await search(page, "warm jacket for rain");
-  await expectAccessible(page, "search results");
+  await expectAccessible(page, "search results", { inBothThemes: true });
+  const panel = { within: ".app-side", inBothThemes: true } as const;
   for (const name of ["Write", "Events", "Settings"] as const) {
     await openPanel(page, name);
-    await expectAccessible(page, name);
+    await expectAccessible(page, name, panel);
   }
   const folded = page.getByRole("heading", { level: 3 }).getByRole("button", { expanded: false });
   do await folded.first().click();
   while ((await folded.count()) > 0);
-  await expectAccessible(page, "Settings, unfolded");
+  await expectAccessible(page, "Settings, unfolded", panel);
 });
 
 test("menus and dialogs pass the accessibility audit", { tag: "@long" }, async ({ still: page }) => {

@@ -98,7 +98,7 @@ test("a lesson is presented by keyboard, and both windows stay in sync", async (
     );
   }
   await expect(show(page).getByText("19 of 61 got it right at first, and 45 of 61 after discussion.")).toBeVisible();
-  await expectAccessible(page, "the outcome in front of the class");
+  await expectAccessible(page, "the outcome in front of the class", { inBothThemes: true });
   await own.keyboard.press("PageDown");
   for (const shown of [show(page), sees(own)])
     await expect(shown.getByText(/^12 said “r2”\. With r1 down,/)).toBeVisible();
