@@ -16,7 +16,7 @@ import { formatDrillMarkdown } from "../../src/drill/drillMarkdown.ts";
 import { planDrill } from "../../src/drill/drillPlan.ts";
 import { findSuggestions } from "../../src/drill/suggestions/findSuggestions.ts";
 import { findRemedyColumn } from "../../src/drill/suggestions/remedy.ts";
-import { caseCount } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { inlineRunner, planSetups } from "../support/drills.ts";
 
 const outcomes = new Map<string, Promise<DrillOutcome>>();
@@ -37,7 +37,10 @@ function expectToFit(text: string): void {
 
 const columnOf = ({ table }: DrillOutcome) => present(table.columns[0], "a column");
 
-describe.each(PRESETS.map(({ name }) => name))("%s", (preset) => {
+/** The tests further down need the drills of these presets anyway. */
+const USUAL_PRESETS = ["patroni", "redis-sentinel", "qdrant", "weaviate"];
+
+describe.each(isLongSuite ? PRESETS.map(({ name }) => name) : USUAL_PRESETS)("%s", (preset) => {
   it("answers in 40 lines of 100 columns", async () => {
     const text = formatDrillBrief(await drill(`--preset ${preset}`));
     expectToFit(text);
@@ -100,7 +103,7 @@ it("says that the remedy also prevents the losses of the other failures", async 
 it("claims the default settings only for a preset that has them and is unchanged", async () => {
   const claim = /^Default +This result applies to an installation of this size with default settings\.$/m;
   expect(formatDrillBrief(await drill("--preset patroni"))).toMatch(claim);
-  expect(formatDrillBrief(await drill("--preset patroni-sync"))).not.toMatch(claim);
+  expect(formatDrillBrief(await drill("--preset patroni-sync", false))).not.toMatch(claim);
   expect(formatDrillBrief(await drill("--preset patroni --set ttl=40", false))).toMatch(/^Default .* your changes/m);
 });
 

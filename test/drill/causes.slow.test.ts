@@ -130,7 +130,7 @@ function planColumn(setup: ClusterSetup) {
 }
 
 describe("causes in random clusters", () => {
-  const seeds = Array.from({ length: caseCount(200, 4) }, (_, at) => at + 1);
+  const seeds = Array.from({ length: caseCount(200, 2) }, (_, at) => at + 1);
   it.each(seeds)("add up, and blame options that change the result, with seed %i", (seed) => {
     const setup = createRandomSetup(seed);
     const column = planColumn(setup);

@@ -40,7 +40,12 @@ describe("the search for the shortest way to lose a write", () => {
     },
   );
 
-  it("finds nothing for a majority quorum, and says how much it tried", async () => {
+  it("finds nothing for a single replica, and says how much it tried", async () => {
+    const search = await findShortestLoss(columnOf({ cluster: { replicas: 1 } }), false, inlineRunner);
+    expect(describeLossSearch(search)).toBe("Nothing found in 10 sequences of up to 3 steps, without disk loss");
+  });
+
+  it.runIf(isLongSuite)("finds nothing for a majority quorum, and says how much it tried", async () => {
     const search = await findShortestLoss(columnOf({}), false, inlineRunner);
     expect(describeLossSearch(search)).toMatch(
       /^Nothing found in \d{3} sequences of up to 3 steps, without disk loss$/,

@@ -7,6 +7,7 @@ import { listCellTasks } from "../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTrial } from "../../src/drill/drillTypes.ts";
 import { listExplanations } from "../../src/drill/explanationText.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
+import { caseCount } from "../support/cases.ts";
 import { inlineRunner, planSetups, resultOf } from "../support/drills.ts";
 import { runSharedFailureTrial } from "../support/sharedTrials.ts";
 import { plan } from "./presetSearchesHelpers.ts";
@@ -51,7 +52,7 @@ it.each([
   expect((wrongSeconds ?? Infinity) > 5).toBe(isWrong);
 });
 
-describe.each(SHARDS)("Cassandra with the shards %j", (shards) => {
+describe.each(SHARDS.slice(0, caseCount(2, 1)))("Cassandra with the shards %j", (shards) => {
   it.each([
     ["disk-loss", { bootstrap: false }],
     ["rolling-restart", { drain: false }],

@@ -1,10 +1,13 @@
 // Suggestions for searches: the remedies, their prices, and what counts as neither.
+
 import { describe, expect, it } from "vitest";
+import { caseCount } from "../support/cases.ts";
 import { suggest } from "../support/suggestions.ts";
 import { NO_REPAIR } from "./searchSuggestionsHelpers.ts";
 
 describe("Weaviate without repair", () => {
-  it.each(["leader-crash", "leader-isolated", "disk-loss", "leader-restart"] as const)(
+  const failures = ["leader-crash", "leader-isolated", "disk-loss", "leader-restart"] as const;
+  it.each(failures.slice(0, caseCount(failures.length, 1)))(
     "is told to turn it on, and not to refuse writes, for %s",
     async (failure) => {
       const { search, texts } = await suggest(NO_REPAIR, failure);

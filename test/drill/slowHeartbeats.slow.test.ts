@@ -41,7 +41,7 @@ describe("slower heartbeats", () => {
     const column = planColumn({ name: "", setup });
     const cells = column.cells.filter(({ id, status }) => status === "pending" && ignoresHeartbeats(column.tested, id));
     expect(cells).toHaveLength(setup.shards?.zones === undefined ? 5 : 6);
-    for (const cell of cells) {
+    for (const cell of cells.slice(0, caseCount(cells.length, 2))) {
       const usual = listCellTasks(column, cell, seed).map((task) => ({ ...task, setup: column.tested }));
       const slow = usual.map((task) => ({ ...task, setup: withSlowHeartbeats(task.setup) }));
       expect(describeCell(column, slow), cell.id).toEqual(describeCell(column, usual));

@@ -1,4 +1,5 @@
 // The cells in which real Qdrant and Weaviate do worse, and the agreement that those cells must not promise.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { formatDrillDetails } from "../../src/cli/drill/drillDetails.ts";
@@ -13,6 +14,7 @@ import type { ClusterSetup, DrillTable } from "../../src/drill/drillTypes.ts";
 import { runDrill } from "../../src/drill/runDrill.ts";
 import { listSearchFindings } from "../../src/drill/searches/searchText.ts";
 import { listCellWarnings } from "../../src/drill/warnedResults.ts";
+import { isLongSuite } from "../support/cases.ts";
 import { inlineRunner, planSetups, resultOf } from "../support/drills.ts";
 
 type Cluster = NonNullable<ClusterSetup["cluster"]>;
@@ -41,7 +43,7 @@ function render(table: DrillTable) {
 }
 
 describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (shards) => {
-  it.each<[Cluster, FailureId, readonly string[]]>([
+  const cases: [Cluster, FailureId, readonly string[]][] = [
     [qdrant(2, 1), "leader-crash", []],
     [qdrant(2, 1), "follower-then-leader", ["loss"]],
     [qdrant(2, 1), "follower-pause", []],
@@ -63,13 +65,18 @@ describe.each([undefined, { count: 2, machines: 3 }])("with the shards %j", (sha
     [WEAVIATE, "leader-restart", ["answers"]],
     [WEAVIATE, "leader-isolated", ["answers"]],
     [WEAVIATE, "rolling-restart", []],
-  ])("warns %j in %s of %j, and only a disagreement exceeds a limit", async (cluster, failure, errors) => {
-    const table = await drillCell({ cluster, shards }, failure);
-    const warnings = listCellWarnings(present(table.columns[0], "a column"), failure);
-    expect(warnings.map(({ error }) => error)).toEqual(errors);
-    for (const { text } of warnings) expect(text).toMatch(/Qdrant 1\.18\.3|Weaviate 1\.39\.0/);
-    expect(render(table).exceeded).toHaveLength(Number(errors.includes("agreement")));
-  });
+  ];
+  const triesAll = isLongSuite || shards === undefined;
+  it.each(cases.filter(([, failure]) => triesAll || failure === "follower-then-leader"))(
+    "warns %j in %s of %j, and only a disagreement exceeds a limit",
+    async (cluster, failure, errors) => {
+      const table = await drillCell({ cluster, shards }, failure);
+      const warnings = listCellWarnings(present(table.columns[0], "a column"), failure);
+      expect(warnings.map(({ error }) => error)).toEqual(errors);
+      for (const { text } of warnings) expect(text).toMatch(/Qdrant 1\.18\.3|Weaviate 1\.39\.0/);
+      expect(render(table).exceeded).toHaveLength(Number(errors.includes("agreement")));
+    },
+  );
 });
 
 it.each([

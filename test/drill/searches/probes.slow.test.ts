@@ -6,7 +6,7 @@ import { listCellTasks, planColumn } from "../../../src/drill/drillPlan.ts";
 import type { ClusterSetup, FailureTask } from "../../../src/drill/drillTypes.ts";
 import { runFailureTrial } from "../../../src/drill/failureTrial.ts";
 import { ScriptedRun } from "../../../src/drill/scriptedRun.ts";
-import { caseCount } from "../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { drawSetup } from "../../support/randomSetups.ts";
 import { runSharedFailureTrial } from "../../support/sharedTrials.ts";
 
@@ -33,7 +33,7 @@ const HARD_CASES = (
   ] as const
 ).flatMap(([setup, id]) => listTasks(setup).filter(({ failure }) => failure === id));
 
-describe.each([...HARD_CASES, ...listSeeds(caseCount(150, 6)).flatMap(drawTask)])("run %# ($failure)", (task) => {
+describe.each([...HARD_CASES, ...listSeeds(caseCount(150, 2)).flatMap(drawTask)])("run %# ($failure)", (task) => {
   it("has the same hash without probes", () => {
     const spy = vi.spyOn(ScriptedRun.prototype, "toScenario");
     onTestFinished(() => spy.mockRestore());
@@ -72,7 +72,10 @@ describe.each([{}, { shards: SHARDS }])("with %j", (layout) => {
   it.each(listSeeds(caseCount(18, 2)))("linearizable reads are never wrong with seed %i", (seed) => {
     const mode = (["sync", "quorum", "async"] as const)[seed % 3];
     const cluster = { mode, readPolicy: "linearizable", ...(seed % 2 === 0 && { refreshInterval: "1s" }) } as const;
-    for (const { searches, failure } of listTasks({ cluster, ...layout }, seed).map(runSharedFailureTrial)) {
+    const tasks = listTasks({ cluster, ...layout }, seed).filter(
+      ({ failure }) => isLongSuite || /isolated|pause/.test(failure),
+    );
+    for (const { searches, failure } of tasks.map(runSharedFailureTrial)) {
       expect(searches.wrongSeconds, failure).toBe(0);
       expect(
         searches.spans.map(({ state }) => state),
