@@ -104,7 +104,10 @@ export async function loadMiniLm(pageUrl: string, onProgress: (share: number) =>
   try {
     return await runtime.createMiniLm({ wasm: wasm.bytes, model: model.bytes, tokenizer: tokenizer.bytes });
   } catch (cause) {
-    const error = new Error(`The model could not start in this browser (${errorMessage(cause)}).`, { cause });
+    const error = new Error(
+      `The model could not start in this browser (${errorMessage(cause)}): close other tabs and try again.`,
+      { cause },
+    );
     throw Object.assign(error, { name: MODEL_START_ERROR_NAME });
   }
 }
