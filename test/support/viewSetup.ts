@@ -4,6 +4,7 @@ import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterEach } from "vitest";
 import "./patchMatchMedia.ts";
+import "./patchViewSpeed.ts";
 import { WAIT_TIMEOUT_MS } from "./timeouts.ts";
 
 afterEach(() => {
