@@ -1,4 +1,8 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { InputError, reportProblem } from "../../src/cli/exit.ts";
+import { findNearestRows } from "../../src/cli/nearestRows.ts";
+import { prepareSearch } from "../../src/cli/searchInputs.ts";
+import { readSearchOptions } from "../../src/cli/searchOptions.ts";
 import { saveWithVectors } from "../../src/data/importing/savedVectors.ts";
 import { lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
@@ -29,14 +33,35 @@ function search(args: string): Promise<CliResult> {
   return runCommand("search", `--k 1 --file ${args}`.split(" "), createTextFolder(FILES));
 }
 
+/** Calls the command's functions, because a new process takes far longer to start and to compile the model's runtime. */
+async function searchInProcess(args: string) {
+  const home = process.cwd();
+  let err = "";
+  const printError = vi.spyOn(console, "error").mockImplementation((line) => {
+    err += `${line}\n`;
+  });
+  process.chdir(createTextFolder(FILES));
+  try {
+    const options = readSearchOptions(`--k 1 --file ${args}`.split(" "));
+    const { items, queries, embedder } = await prepareSearch(options);
+    return { code: 0, found: findNearestRows(items, queries, options.k).map(({ ids }) => ({ ids, embedder })), err };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const code = reportProblem(error.message);
+    return { code, err };
+  } finally {
+    process.chdir(home);
+    printError.mockRestore();
+  }
+}
+
 async function expectFound(args: string, embedder: string, ids: readonly string[]): Promise<void> {
-  const { code, out, err } = await search(`${args} --json`);
-  expect(code, err).toBe(0);
-  expect(JSON.parse(out)).toMatchObject(ids.map((id) => ({ ids: [id], embedder })));
+  const { found, err } = await searchInProcess(args);
+  expect(found, err).toEqual(ids.map((id) => ({ ids: [id], embedder })));
 }
 
 async function expectRefusal(args: string, message: RegExp): Promise<void> {
-  expect(await search(args)).toEqual({ code: 2, out: "", err: expect.stringMatching(message) });
+  expect(await searchInProcess(args)).toEqual({ code: 2, err: expect.stringMatching(message) });
 }
 
 describe("search without the model", () => {
@@ -47,6 +72,12 @@ describe("search without the model", () => {
     expect(out).toMatch(/^Embedder: lexical.*\nQuery 1: "refund"\n {2}0\.\d{6} {2}refund {2}"When will/);
     expect(err).toContain("replicascope model");
     expect((await search("faq.csv --query refund --embedder lexical")).err).not.toContain("replicascope model");
+  });
+
+  it("prints one answer for each query as JSON, with the embedder", async () => {
+    const { code, out, err } = await search("faq.csv --query refund --query password --json");
+    expect(code, err).toBe(0);
+    expect(JSON.parse(out)).toMatchObject(["refund", "password"].map((id) => ({ ids: [id], embedder: "lexical" })));
   });
 
   it.each([
@@ -96,7 +127,8 @@ describe("search without the model", () => {
 
   it("reports a damaged model instead of matching words", async () => {
     hideModel({ "tokenizer.json": "{" });
-    await expectRefusal("faq.csv --query tea", /The model's file/);
+    const err = expect.stringMatching(/The model's file/);
+    expect(await search("faq.csv --query tea")).toEqual({ code: 2, out: "", err });
   });
 
   it("embeds the names in a price list for a text query", async () => {

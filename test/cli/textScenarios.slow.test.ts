@@ -97,8 +97,9 @@ describe("a scenario with texts", () => {
 it("embeds a saved file again with the scenario's embedder", { skip: MODEL_SKIP_REASON !== undefined }, async () => {
   const { saved } = await exportRun("lexical");
   const { scenario, hash } = await exportRun("minilm");
-  const { out, err } = await execute(SIM, scenario.replace("faq.csv", "a.jsonl"), { "a.jsonl": saved });
-  expect(out, err).toContain(hash);
+  const folder = createTextFolder({ "run.json": scenario.replace("faq.csv", "a.jsonl"), "a.jsonl": saved });
+  const found = await findScenario(join(folder, "run.json"), {});
+  expect(found.ok ? runScenario(found.value).report.runHash : found.problem).toBe(hash);
 });
 
 describe.each(["lexical", "minilm"] as const)("a run exported with %s", (embedder) => {

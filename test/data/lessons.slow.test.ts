@@ -37,8 +37,8 @@ function checkLessonCached(name: string): ReturnType<typeof validateLesson> {
   const all = isAgain ? 5 : LESSON_VALIDATION_SEEDS.length;
   const others = LESSON_VALIDATION_SEEDS.slice(0, caseCount(all, 0)).map((seed) => compileLesson(name, seed));
   const own = compileLesson(name);
-  // `test:all` uses only the lesson's own seed, and skips the extra runs of sharded and follow-up lessons.
-  const isWhole = isLongSuite || (own.config.shards === undefined && !isAgain);
+  // `test:all` uses only the lesson's own seed, and skips the extra runs of sharded, slow and follow-up lessons.
+  const isWhole = isLongSuite || (own.config.shards === undefined && !isAgain && isTried(name));
   const trial = validateLesson(isWhole ? own : ownRunOf(own), others);
   trials.set(name, trial);
   return trial;
@@ -120,7 +120,8 @@ describe("a wrong guess", () => {
 /** The names of the positions of each right choice in a lesson's run. One choice can be both "option 2" and "last". */
 function findWinningPositions(name: string): readonly (readonly string[])[] {
   const lesson = compileLesson(name);
-  const { plan } = isTried(name) ? checkLessonCached(name) : validateLesson(ownRunOf(lesson), []);
+  if (!lesson.scenes.some(({ ask }) => ask?.kind === "choose")) return [];
+  const { plan } = checkLessonCached(name);
   return lesson.scenes.flatMap(({ ask }, scene) => {
     const answer = plan[scene]?.answer;
     if (ask?.kind !== "choose") return [];

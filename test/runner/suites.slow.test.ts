@@ -6,10 +6,17 @@ import { beforeAll, expect, it } from "vitest";
 import { listRepositoryFiles, ROOT, readRepositoryFile } from "../docs/markdown.ts";
 import { planTests, type Step } from "./testPlan.ts";
 
+/** The slow and the full suite start Playwright with the same arguments. */
+const outputs = new Map<string, string>();
+
 function runForJson(script: string, args: readonly string[], environment = {}) {
   // Listing starts no browser, so any executable satisfies the configurations.
   const env = { ...process.env, CHROMIUM_PATH: process.execPath, ...environment };
-  const output = execFileSync(process.execPath, [script, ...args], { env, encoding: "utf8", maxBuffer: 1 << 26 });
+  const key = JSON.stringify([script, args, environment]);
+  const output =
+    outputs.get(key) ??
+    execFileSync(process.execPath, [script, ...args], { env, encoding: "utf8", maxBuffer: 1 << 26 });
+  outputs.set(key, output);
   return JSON.parse(output.slice(output.search(/^[[{]\]?$/m)));
 }
 
@@ -24,10 +31,23 @@ function listStepFiles({ tool, args, environment }: Step): string[] {
   return suites.map(({ file }: { file: string }) => `test/e2e/${file}`);
 }
 
+/** Joins the Vitest steps that select files alike in different projects, so that one process lists them all. */
+function joinProjects(steps: readonly Step[]): Step[] {
+  const joined = new Map<string, Step>();
+  for (const step of steps) {
+    const projects = step.args.filter((word) => word.startsWith("--project="));
+    const selection = step.args.filter((word) => !/^--(project|maxWorkers)=/.test(word));
+    const key = step.tool === "vitest" && projects.length > 0 ? JSON.stringify(selection) : step.name;
+    const first = joined.get(key);
+    joined.set(key, first === undefined ? step : { ...first, args: [...first.args, ...projects] });
+  }
+  return [...joined.values()];
+}
+
 async function listSuiteFiles(...args: string[]) {
   const plan = await planTests(args, ROOT);
   if ("problem" in plan) throw new Error(plan.problem);
-  return plan.steps.flatMap(listStepFiles).sort();
+  return joinProjects(plan.steps).flatMap(listStepFiles).sort();
 }
 
 let suites: Record<"quick" | "slow" | "full" | "long", string[]>;

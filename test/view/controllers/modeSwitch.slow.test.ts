@@ -52,7 +52,8 @@ async function tryModes(...modes: readonly ReplicationMode[]) {
 it("keeps the headline on the current mode while clients notice an earlier mode's losses", async () => {
   const page = await tryModes("asynchronous", "quorum");
   for (let at = 28; at < 60; at += 1) {
-    await seek(page, at);
+    await page.session.seek(seconds(at));
+    await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(seconds(at)), { interval: 5 });
     expect(selectStory(page.store.getState()).sentence).toMatch(/^Quorum mode lost nothing/);
   }
 });

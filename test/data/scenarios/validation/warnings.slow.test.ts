@@ -1,5 +1,5 @@
 // Misleading scenarios produce warnings, and others do not.
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { RULE_NAMES } from "../../../../src/data/scenarios/parsing/modelNames.ts";
 import { DEFAULT_RULES, type Rules } from "../../../../src/model/protocol/config/config.ts";
 import { runParts } from "./warningsHelpers.ts";
@@ -21,6 +21,11 @@ describe("an option of Raft in a leaderless cluster", () => {
   const USED_RULES = ["persistLog", "checksum", "learnersFirst"];
   const withOtherValue = (rule: keyof Rules) => ({ rules: { [rule]: !DEFAULT_RULES[rule] } });
 
+  let usualHash: string;
+  beforeAll(() => {
+    usualHash = runLeaderless({}).report.runHash;
+  });
+
   it.each<readonly [string, object, object]>([
     ...RULE_NAMES.filter((rule) => !USED_RULES.includes(rule)).map(
       (rule) => [`cluster.rules.${rule}`, withOtherValue(rule), {}] as const,
@@ -36,7 +41,7 @@ describe("an option of Raft in a leaderless cluster", () => {
   ])("gets a warning, and leaves the run unchanged: %s", (path, cluster, workload) => {
     const { warnings, report } = runLeaderless(cluster, workload);
     expect(warnings).toEqual([expect.stringContaining(`${path}: has no effect. `)]);
-    expect(report.runHash).toBe(runLeaderless({}).report.runHash);
+    expect(report.runHash).toBe(usualHash);
   });
 
   it("gets no warning if the cluster uses it, or in a file that the app has written", () => {

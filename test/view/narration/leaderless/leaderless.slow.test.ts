@@ -8,6 +8,7 @@ import type { Command } from "../../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
 import { type ConflictRule, DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { regionStories } from "../../../../src/view/narration/lazyStories.ts";
+import { isLongSuite } from "../../../support/cases.ts";
 import { LEADERLESS_CLAIMS } from "../../../support/leaderlessClaims.ts";
 import {
   checkNarrationScenarios,
@@ -126,12 +127,15 @@ const READS: readonly SeededNarrationScenario[] = [
   [{ ...readingOf(3), only: ["heal"], obeys: 0, opening: { kind: "slow", replicaId: replicaId(3), factor: 30 } }, 1],
   [{ ...readingOf(3), setting: randomSlowdown, only: ["slow", "setLink"] }, 1],
   [inRegions, 5],
+  [{ ...inRegions, isLate: true }, 4],
   [reembedding, 5],
 ];
 
+const LONG_READS = READS.map(([reading, ...seeds]): SeededNarrationScenario => [reading, ...new Set([...seeds, 4])]);
+
 describe("a leaderless cluster under random faults", () => {
   it("every story is true, every button is valid, and every situation is covered", () => {
-    const { wrong, missed } = checkNarrationScenarios(READS, SITUATIONS);
+    const { wrong, missed } = checkNarrationScenarios(isLongSuite ? LONG_READS : READS, SITUATIONS);
     expect(wrong.slice(0, 3)).toEqual([]);
     expect(missed).toEqual([]);
   });

@@ -157,7 +157,11 @@ describe("RunSaver", () => {
   });
 
   it.each(["between two saves", "during a save"])("autosaves until it is stopped %s", async (when) => {
-    const saver = await RunSaver.open(await createHeadlessPage(), true, aTab());
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, true, aTab());
+    // The page would pull a frame for every millisecond of the fake clock.
+    vi.spyOn(page.session, "pull").mockReturnValue(new Promise(() => {}));
+    onTestFinished(() => page.session.close());
     const autosave = vi.spyOn(saver, "autosave").mockResolvedValue();
     const leaveTab = () => document.dispatchEvent(new Event("visibilitychange"));
     vi.stubGlobal("document", new EventTarget());
