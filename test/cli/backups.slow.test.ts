@@ -204,7 +204,7 @@ describe("a restore", () => {
 });
 
 describe("restores among random faults", () => {
-  it.each(listSeeds(caseCount(300, 4)))("violate no guarantee, and export the same verdict (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(300, 2)))("violate no guarantee, and export the same verdict (seed %i)", (seed) => {
     const options = randomRestoreScenario(seed);
     expect(run(options).violations).toEqual([]);
     // The export has no line for an acknowledgement that arrives after its timeout, so clients must wait for it.
@@ -213,7 +213,7 @@ describe("restores among random faults", () => {
     expect(checkExported(lines)).toBe(report.verdicts.Linearizability?.holds);
   });
 
-  it.each(listSeeds(caseCount(60, 2)))("make no linearizable read or search stale (seed %i)", (seed) => {
+  it.each(listSeeds(caseCount(60, 1)))("make no linearizable read or search stale (seed %i)", (seed) => {
     const random = randomRestoreScenario(seed);
     const actions = random.actions.filter((action) => !("only" in action));
     const options = { ...random, actions, cluster: { readPolicy: "linearizable" } };

@@ -12,6 +12,7 @@ import { applyChange } from "../../src/drill/suggestions/applyChange.ts";
 import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
 import { listSetArguments } from "../../src/drill/suggestions/suggestionText.ts";
 import { compareWithDefaults } from "../../src/drill/vendorDefaults.ts";
+import { isLongSuite } from "../support/cases.ts";
 
 type Cluster = ReturnType<typeof buildDrillClusters>[number];
 
@@ -55,7 +56,9 @@ it.each([
   };
   const first = build(source, sets);
   const { settings } = compareWithDefaults(first.setup);
-  for (const cluster of settings.length === 0 ? [first] : [first, follow(first, settings)])
+  const defaults = settings.length === 0 ? [] : [follow(first, settings)];
+  // Most cases lead to similar defaults, so only the long suite tries every change on all of them.
+  for (const cluster of isLongSuite || sets.length === 0 ? [first, ...defaults] : [first])
     for (const change of listChanges(planColumn(cluster))) follow(cluster, change.settings);
 });
 

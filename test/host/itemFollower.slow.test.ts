@@ -7,6 +7,7 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { ItemFollower } from "../../src/host/itemFollower.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { replay } from "../../src/model/history/replay.ts";
+import { caseCount } from "../support/cases.ts";
 import { type ItemWalk, PRODUCT, startWalk } from "../support/itemWalk.ts";
 
 const QUORUM = { cluster: { replicas: 3, mode: "quorum", leader: "r1" } };
@@ -29,11 +30,14 @@ describe("a followed item", () => {
     const walk = await startWalk({ cluster: { replicas: 3, mode }, workload: { clients: 3, writesPerSecond: 150 } });
     await walk.give({ kind: "crash", replicaId: replicaId(3) });
     await walk.write(1, 10);
-    await walk.wait(12_000);
+    const busySeconds = caseCount(12, 5);
+    await walk.wait(1_000 * busySeconds);
     await walk.write(2, 11);
     await walk.wait(100);
     expect(await traceAfresh(walk)).toEqual(walk.item);
-    await walk.session.seek(seconds(13));
+    await walk.session.seek(seconds(busySeconds + 1));
+    // A timeline takes a checkpoint every 5,000 events.
+    expect((await walk.session.ask("progress")).events).toBeGreaterThan(5_000);
     await walk.give({ kind: "restart", replicaId: replicaId(3) });
     await walk.read(3);
     await walk.step();

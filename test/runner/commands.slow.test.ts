@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { caseCount } from "../support/cases.ts";
 import { runSteps } from "./runSteps.ts";
 import { createScratchFolder } from "./scratchFolder.ts";
 import { BUILD, type Step } from "./testPlan.ts";
@@ -12,13 +13,16 @@ function start(command: string, args: readonly string[], environment = {}) {
   return spawnSync(command, args, { encoding: "utf8", env: { ...process.env, ...environment } });
 }
 
-it.each(["--all", "--slow", "e2e"])("refuses %s before any step if there is no browser", (word) => {
-  const args = ["--import=tsx", "test/runAll.ts", word];
-  const { status, stdout, stderr } = start(process.execPath, args, { CHROMIUM_PATH: "missing" });
-  expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
-  expect(stderr).toContain("npx playwright install chromium");
-  expect(stderr).not.toMatch(/^\s+at /m);
-});
+it.each(["--slow", "--all", "e2e"].slice(0, caseCount(3, 1)))(
+  "refuses %s before any step if there is no browser",
+  (word) => {
+    const args = ["--import=tsx", "test/runAll.ts", word];
+    const { status, stdout, stderr } = start(process.execPath, args, { CHROMIUM_PATH: "missing" });
+    expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
+    expect(stderr).toContain("npx playwright install chromium");
+    expect(stderr).not.toMatch(/^\s+at /m);
+  },
+);
 
 it("refuses a mistyped base instead of passing without a test", () => {
   const { status, stderr } = start(process.execPath, ["--import=tsx", "test/runChanged.ts", "no-such-branch"]);

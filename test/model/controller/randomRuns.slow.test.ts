@@ -86,11 +86,11 @@ function expectRecovery(file: object): void {
   }
 }
 
-it.each(seedsUpTo(caseCount(1_000, 4)))("keeps its guarantees and recovers, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(1_000, 2)))("keeps its guarantees and recovers, seed %i", (seed) => {
   expectRecovery(randomControllerScenario(seed));
 });
 
-it.each(seedsUpTo(caseCount(500, 3)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(500, 2)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
   expectRecovery(randomMemberScenario(seed));
 });
 
@@ -98,7 +98,7 @@ it("goes on after removing a leader whose lease expired while it was paused", ()
   expectRecovery(randomMemberScenario(444));
 });
 
-it.each(seedsUpTo(caseCount(300, 4)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
+it.each(seedsUpTo(caseCount(300, 2)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
   const { file, failed, hasMajority, isAlone } = randomLastingOutage(seed);
   const { run, isWriting } = runChecked(file);
   for (const [shard, { state }] of run.clusters.entries()) {

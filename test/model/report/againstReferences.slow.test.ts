@@ -85,7 +85,7 @@ it.each(SEEDS.slice(0, caseCount(100, 2)))(
   },
 );
 
-it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
+it.each(SEEDS.slice(0, caseCount(100, 3)))("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
   const { report, shards, intervals, busy } = runWithReferences(randomScenario(seed, true));
   const reports = Object.values(report.shards ?? {});
   for (const [at, { unavailable, losses }] of shards.entries()) {
@@ -107,7 +107,7 @@ it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i",
 
 it("reports the reference's lost writes that were acknowledged after their timeout", () => {
   const modes = new Set();
-  for (let seed = 1; seed <= caseCount(100, 12); seed += 1) {
+  for (let seed = 1; seed <= caseCount(100, 3); seed += 1) {
     const file = randomScenario(seed, false);
     // The timeout is close to the usual latency. Wiping every disk also loses the writes that all replicas had.
     const workload = { ...file.workload, clientTimeout: file.cluster.mode === "async" ? "26ms" : "50ms" };

@@ -46,7 +46,7 @@ function randomClientScenario(seed: number, isSharded: boolean) {
 }
 
 describe("a recount from the trace", () => {
-  const seeds = Array.from({ length: caseCount(200, 5) }, (_, at) => at + 1);
+  const seeds = Array.from({ length: caseCount(200, 2) }, (_, at) => at + 1);
 
   it.runIf(isLongSuite)("covers every action", () => {
     const files = seeds.flatMap((seed) => [randomClientScenario(seed, false), randomClientScenario(seed, true)]);
@@ -58,7 +58,7 @@ describe("a recount from the trace", () => {
       expect(runAndRecount(randomClientScenario(seed, isSharded)).clients.writes.requests).toBeGreaterThan(0);
   });
 
-  it.each(seeds.slice(0, caseCount(60, 2)))("agrees under overload and across restores, seed %i", (seed) => {
+  it.each(seeds.slice(0, caseCount(60, 1)))("agrees under overload and across restores, seed %i", (seed) => {
     for (const file of [randomOverloadScenario(seed), randomRestoreScenario(seed)]) {
       const { load, reads, clients } = runAndRecount(file);
       const attempts = clients.reads.attempts + clients.searches.attempts;

@@ -52,7 +52,7 @@ function playBothWays(script: ScriptedRun, failure: FailureId) {
 }
 
 describe("a sharded run in batches", () => {
-  const seeds = Array.from({ length: caseCount(300, 8) }, (_, at) => at + 1);
+  const seeds = Array.from({ length: caseCount(300, 4) }, (_, at) => at + 1);
   it.each(seeds)("has the same history as event by event, with seed %i", (seed) => {
     const { setup, failure } = createCase(seed);
     const script = new ScriptedRun(setup, seed);

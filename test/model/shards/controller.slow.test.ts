@@ -96,7 +96,7 @@ describe("healing with a controller", () => {
     expect(healAndFindViolations(run)).toEqual([]);
   });
 
-  it.each(Array.from({ length: caseCount(100, 4) }, (_, seed) => seed))(
+  it.each(Array.from({ length: caseCount(100, 2) }, (_, seed) => seed))(
     "recovers from random faults, seed %i",
     (seed) => {
       const run = runSelfHealingFuzz(seed, 16, undefined, false, controllerHealingConfig(seed));

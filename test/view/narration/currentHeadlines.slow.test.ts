@@ -141,7 +141,7 @@ describe("“serving stale data”", () => {
   it("appears only if clients get answers from a replica that lacks writes, in random partitions", async () => {
     const page = await createHeadlessPage();
     let claims = 0;
-    for (let seed = 0; seed < caseCount(80, 10); seed += 1) {
+    for (let seed = 0; seed < caseCount(80, SETTINGS.length); seed += 1) {
       const rng = rngStream(seed, Stream.faults, 23);
       await openCluster(page, present(SETTINGS[seed % SETTINGS.length], "settings"), seed);
       const side: readonly Address[] = [

@@ -5,6 +5,7 @@ import { listSettings } from "../../../../src/data/databases/equivalentSettings.
 import { PRESETS, type Preset } from "../../../../src/data/databases/presets.ts";
 import { listRows } from "../../../../src/data/databases/settings/settingTable.ts";
 import { findMatchingPreset } from "../../../../src/data/scenarios/databases/presetConfig.ts";
+import { caseCount } from "../../../support/cases.ts";
 import { check, compile } from "./databaseSettingsHelpers.ts";
 
 /** Reads an exported row as a user would: each value follows its setting's name. */
@@ -56,6 +57,6 @@ describe.each(PRESETS)("the settings of $name", (preset) => {
         expect(findMatchingPreset(config)?.database).toBe(database);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 150 });
+    fc.assert(property, { seed: 1, numRuns: caseCount(150, 40) });
   });
 });

@@ -9,8 +9,9 @@ import {
   MARK_RADIUS_PX,
   type WantedLabels,
 } from "../../../../src/view/layout/search/arrangeMapLabels.ts";
+import { caseCount } from "../../../support/cases.ts";
 
-const RUNS = { numRuns: 150, seed: 1 };
+const RUNS = { numRuns: caseCount(150, 40), seed: 1 };
 const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
 
 /** Items 0 to 4 are the results, so the marked and the hovered item may be results, or the same item. */

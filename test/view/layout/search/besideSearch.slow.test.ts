@@ -7,7 +7,7 @@ import { placeAnswerBadge } from "../../../../src/view/layout/search/answerBadge
 import { computeFullLayout } from "../../../../src/view/layout/stage/fullLayout.ts";
 import { findProjectorGrowth } from "../../../../src/view/layout/stage/projectorGrowth.ts";
 import { convertToStageUnits, hasBacklogSpace } from "../../../../src/view/layout/stage/stageSizes.ts";
-import { caseCount } from "../../../support/cases.ts";
+import { caseCount, isLongSuite } from "../../../support/cases.ts";
 import {
   buildLayoutInput,
   findLayoutOverlaps,
@@ -33,7 +33,10 @@ const STAGES = [
   PROJECTOR,
 ];
 
-describe.each(STAGES)("at $width x $height", (stage) => {
+/** The other stages are slightly smaller variants of these. */
+const MAIN_STAGES = [LAPTOP, LESSON, PHONE, PROJECTOR];
+
+describe.each(isLongSuite ? STAGES : MAIN_STAGES)("at $width x $height", (stage) => {
   const scope = stage === PROJECTOR ? "presented" : "plain";
 
   it.each([3, 5, 9])("one partition of %i replicas is one line", (count) => {

@@ -1,8 +1,9 @@
 // Follows a product through random writes, reads and faults, and checks everything that the page would say about it.
 import { describe, expect, it } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import type { UserCommand } from "../../../../src/model/protocol/commands.ts";
-import { caseCount } from "../../../support/cases.ts";
+import { isLongSuite } from "../../../support/cases.ts";
 import { createItemOracle } from "../../../support/itemClaims.ts";
 import { type ItemWalk, PRODUCT, startWalk } from "../../../support/itemWalk.ts";
 import { createPicker, type Pick } from "../../../support/seededPicker.ts";
@@ -20,6 +21,18 @@ const CLUSTERS = {
     cluster: { mode: "leaderless", writeQuorum: 1, readQuorum: 1, leaderless: { conflictRule: "siblings" } },
   },
   shards: { cluster: { mode: "async" }, shards: { count: 2, machines: 5 } },
+};
+
+/** Outside the long suite, these few seeds reach the widest range of captions for their cost. */
+const CHOSEN_SEEDS: Readonly<Record<string, readonly number[]>> = {
+  async: [501],
+  quorum: [609],
+  sync: [400, 401],
+  controller: [1_000, 1_001, 1_003],
+  leaderless: [1_000, 1_001],
+  "read repair": [1_100],
+  siblings: [800, 801],
+  shards: [609],
 };
 
 function pickFault(pick: Pick, replicas: number): UserCommand {
@@ -47,7 +60,8 @@ async function startOracle(walk: ItemWalk) {
 }
 
 describe.each(Object.entries(CLUSTERS))("a followed product with %s", (name, scenario) => {
-  const seeds = Array.from({ length: caseCount(30, 2) }, (_, at) => 100 * name.length + at);
+  const allSeeds = Array.from({ length: 30 }, (_, at) => 100 * name.length + at);
+  const seeds = isLongSuite ? allSeeds : present(CHOSEN_SEEDS[name], `seeds for ${name}`);
   it.each(seeds)("has true labels and captions, and steps that Back reverses (seed %i)", async (seed) => {
     const pick = createPicker(seed);
     const replicas = pick(3, 5);

@@ -21,6 +21,7 @@ import {
   listMachineMembers,
   listReplicaMembers,
 } from "../../../../src/view/ui/views/parts/compactCluster/clusterMembers.ts";
+import { isLongSuite } from "../../../support/cases.ts";
 import { NarratedRun } from "../../../support/narratedRun.ts";
 import { captureRunFrame, findStyleProblems } from "../../../support/narrationChecker.ts";
 import { captureShardedFrame } from "../../../support/shardedClusters.ts";
@@ -104,14 +105,17 @@ describe.each([
       expect(strength).toEqual({ voters: 3, together: 1, needed: 1 });
   });
 
-  it.each([
+  const settings = [
     [1, undefined],
     [2, undefined],
     [3, undefined],
     [2, 1],
     [3, 1],
     [1, 2],
-  ])(
+  ] as const;
+
+  // Outside the long suite, the clusters with and without shards divide the settings between them.
+  it.each(settings.filter((_, index) => isLongSuite || index % 2 === (shards ? 1 : 0)))(
     "claims an outage only while no write succeeds, under random faults with W = %i and %s voters",
     (writeQuorum, voters) => {
       const narrated = start({ writeQuorum, metadata: { voters } }, shards && { ...shards, machines: 5 });

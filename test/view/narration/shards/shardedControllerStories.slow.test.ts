@@ -187,7 +187,7 @@ describe("shards whose machines run the controller", () => {
     }
   });
 
-  it.each(Array.from({ length: caseCount(60, 2) }, (_, index) => index + 1))(
+  it.each(Array.from({ length: caseCount(60, 1) }, (_, index) => index + 1))(
     "get true stories, with seed %i",
     (seed) => {
       const pick = createPicker(seed, 32);

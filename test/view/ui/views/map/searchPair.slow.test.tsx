@@ -4,7 +4,7 @@ import { act, cleanup, render, screen, waitFor, within } from "@testing-library/
 import userEvent from "@testing-library/user-event";
 import { pairs } from "d3";
 import fc from "fast-check";
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { PHONE_SEARCHES } from "../../../../../src/data/classroom/phoneSearches.ts";
@@ -102,7 +102,7 @@ it("draws the path, the links and the results of each replica's own search", asy
         expect(side.querySelector(".target-link")?.getAttribute("d")?.match(/M/g)).toHaveLength(links.length);
       }
     }),
-    { numRuns: caseCount(100, 8) },
+    { numRuns: caseCount(100, 4) },
   );
 });
 
@@ -193,6 +193,10 @@ describe("in free play", () => {
     const side = await findSide("r1");
     expect(marksOf(side, "start")).toHaveLength(1);
     expect(marksOf(side, "returned")).toEqual([]);
+    // Skip the pauses between the remaining hops, which are all shorter than a second.
+    const wait = window.setTimeout;
+    vi.stubGlobal("setTimeout", (then: () => void, delay = 0) => wait(then, delay < 1_000 ? 1 : delay));
+    onTestFinished(() => void vi.unstubAllGlobals());
     await within(side).findByText(/^r1 finds/);
     expect(marksOf(side, "returned")).toHaveLength(5);
   });
