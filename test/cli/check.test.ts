@@ -14,7 +14,7 @@ import { checkHistory } from "../../src/model/checkers/offlineLinearizability.ts
 import type { HistoryOperation } from "../../src/model/checkers/operationHistory.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 import { isLinearizableByBruteForce } from "../support/histories.ts";
 import { line, sequentialOperation } from "./checkHelpers.ts";
 
@@ -391,7 +391,7 @@ describe("a leaderless run's history", () => {
     return check(lines);
   }
 
-  it.runIf(isLongSuite)("attributes each read to the right write", async () => {
+  it("attributes each read to the right write", async () => {
     expect(await checkLeaderless(2, [])).toMatch(/^Linearizable/);
     const cut = { kind: "partition", groups: [[replicaId(3), clientId(3)]] } as const;
     expect(await checkLeaderless(1, [{ at: seconds(1), command: cut }])).toMatch(/^Not linearizable/);

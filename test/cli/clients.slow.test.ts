@@ -1,7 +1,6 @@
 // Tests how the workload is spread over clients, and how clients avoid crashed replicas.
 import { describe, expect, it } from "vitest";
 import { runScenario } from "../../src/cli/headless.ts";
-import { isLongSuite } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const file = { format: "replicascope-scenario", version: 1 };
@@ -53,7 +52,7 @@ describe("searches while one of three replicas is dead", () => {
     expect(countUnansweredSearches({})).toBe(0);
   });
 
-  it.runIf(isLongSuite)("still time out in leaderless mode, but less often with backoff", () => {
+  it("still time out in leaderless mode, but less often with backoff", () => {
     const now = countUnansweredSearches({}, { mode: "leaderless" });
     expect(now).toBeGreaterThan(0);
     expect(now).toBeLessThan(countUnansweredSearches({ silence: "constant" }, { mode: "leaderless" }));

@@ -127,7 +127,7 @@ describe("replicascope experiment", () => {
     expect(JSON.parse(out)).toMatchObject({ experiment: "election-downtime", trials: 40 });
   });
 
-  it.runIf(isLongSuite)("leaves no child processes when killed during a trial", async () => {
+  it("leaves no child processes when killed during a trial", async () => {
     const settings = ["--set", "until=1s,1000h", "--seeds", "4"];
     const args = [await commandScript(), "experiment", "compare", "two-am", ...settings];
     const command = spawn(process.execPath, args, { detached: true, stdio: ["ignore", "ignore", "pipe"] });

@@ -19,7 +19,7 @@ import { splitIntoBatches } from "../../src/cli/trialMessages.ts";
 import { formatSweptValue } from "../../src/data/scenarios/config/applySettings.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
 import { quantilesOf, toHistogram } from "../../src/model/observers/quantiles.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 
 describe("--set", () => {
   it("expands every combination of numbers, strings and JSON values", () => {
@@ -186,7 +186,7 @@ describe("the conclusion over several seeds", () => {
     );
   });
 
-  it.runIf(isLongSuite)("handles very large numbers of trials", () => {
+  it("handles very large numbers of trials", () => {
     const trials = Array(200_000).fill({ leastRecall: 0.5, lost: 2 });
     expect(summariseComparison(trials)).toMatchObject({ searchRecallAtKLeast: 0.5 });
     expect(summariseLosses(trials).mostLost).toBe(2);

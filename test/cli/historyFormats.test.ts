@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { describeUncheckableHistory, formatHistoryVerdict } from "../../src/cli/histories/formatVerdict.ts";
 import { type HistoryFile, readHistory } from "../../src/cli/histories/historyFile.ts";
 import { checkHistory } from "../../src/model/checkers/offlineLinearizability.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 
 function historyIn(text: string, initial?: string): HistoryFile {
   const read = readHistory(text, initial);
@@ -106,7 +106,7 @@ describe("a Jepsen history", () => {
     expect(check(lines.join("\n"))).toMatch(/^Linearizable/);
   });
 
-  it.runIf(isLongSuite)("is rejected if it has too many lines", () => {
+  it("is rejected if it has too many lines", () => {
     expect(check("0 :invoke :read nil\n".repeat(1_000_001))).toMatch(/^line 1000001: the history is too long /);
   });
 

@@ -9,7 +9,7 @@ import {
   summariseWriteLatency,
 } from "../../src/cli/experiments/writeLatency.ts";
 import { runScenario } from "../../src/cli/headless.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const file = { format: "replicascope-scenario", version: 1 };
@@ -28,20 +28,17 @@ describe("the write latency of the tutorial's model", () => {
     expect(Math.abs(mean / published - 1)).toBeLessThan(0.02);
   });
 
-  it.runIf(isLongSuite).each([1, 10])(
-    "does not depend on what else is sent at the time: %i evenly spaced writes a second",
-    (rate) => {
-      const setting: LatencySetting = {
-        followers: ["near", "far"],
-        mode: "quorum",
-        writeQuorum: 2,
-        writesPerSecond: rate,
-      };
-      const { mean, p99 } = summariseWriteLatency(seeds(20).map((seed) => runWriteLatencyTrial(setting, seed)));
-      expect(Math.abs(mean / 60.0 - 1)).toBeLessThan(0.02);
-      expect(Math.abs(p99 / 99.2 - 1)).toBeLessThan(0.02);
-    },
-  );
+  it.each([1, 10])("does not depend on what else is sent at the time: %i evenly spaced writes a second", (rate) => {
+    const setting: LatencySetting = {
+      followers: ["near", "far"],
+      mode: "quorum",
+      writeQuorum: 2,
+      writesPerSecond: rate,
+    };
+    const { mean, p99 } = summariseWriteLatency(seeds(20).map((seed) => runWriteLatencyTrial(setting, seed)));
+    expect(Math.abs(mean / 60.0 - 1)).toBeLessThan(0.02);
+    expect(Math.abs(p99 / 99.2 - 1)).toBeLessThan(0.02);
+  });
 });
 
 describe("figure 16 of the Raft paper", () => {
@@ -69,14 +66,11 @@ describe("a real etcd cluster", () => {
     [5, 1_264],
   ] as const;
 
-  it.runIf(isLongSuite).each(MEASURED)(
-    "of %i members has a median election time within 5%% of the simulation's",
-    (replicas, real) => {
-      const setting = { ...ETCD, replicas, alive: replicas - 1 };
-      const { toMajorityVote } = summariseDowntime(seeds(150).map((seed) => runDowntimeTrial(setting, seed)));
-      expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
-    },
-  );
+  it.each(MEASURED)("of %i members has a median election time within 5%% of the simulation's", (replicas, real) => {
+    const setting = { ...ETCD, replicas, alive: replicas - 1 };
+    const { toMajorityVote } = summariseDowntime(seeds(150).map((seed) => runDowntimeTrial(setting, seed)));
+    expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
+  });
 });
 
 describe("split votes in the thesis", () => {

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { HistoryRecorder } from "../../src/cli/historyRecorder.ts";
 import { createTraceObserver } from "../../src/cli/trace.ts";
-import { isLongSuite } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const store = {
@@ -24,7 +23,7 @@ describe("six shards on six machines, with one machine down", () => {
     expect(latencyMs.client.search.max).toBeLessThan(100);
   });
 
-  it.runIf(isLongSuite)("returns some partial answers after two seconds without hedging", () => {
+  it("returns some partial answers after two seconds without hedging", () => {
     const workload = { ...store.workload, askAgainAfter: "0s" };
     const lacking = (shards: object) => {
       const { answers, latencyMs } = runScenario(compileTestScenario({ ...store, workload, shards })).report;
@@ -77,7 +76,7 @@ describe("adding shards", () => {
     expect(Math.abs(found - expected)).toBeLessThan(3);
   });
 
-  it.runIf(isLongSuite)("does not help writes without more machines", () => {
+  it("does not help writes without more machines", () => {
     const workload = { writesPerSecond: 300, searchesPerSecond: 0, maxOpen: 1_000 };
     const on = (machines: number) => {
       return median({ shards: { machines }, cluster: { processingCost: "1ms" }, workload, until: "10s" }, "write");
@@ -111,7 +110,7 @@ describe("a sharded cluster with slow scans", () => {
     return runScenario(compileTestScenario(run)).report.leaderChanges;
   };
 
-  it.runIf(isLongSuite)("loses leaders once heartbeats queue for longer than the election timeout", () => {
+  it("loses leaders once heartbeats queue for longer than the election timeout", () => {
     expect(leaders(60)).toBe(6);
     expect(leaders(150)).toBeGreaterThan(30);
   });

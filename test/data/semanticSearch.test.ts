@@ -9,7 +9,6 @@ import { loadWordTable } from "../../src/data/wordVectors/wordTable.ts";
 import type { ShopEmbedding } from "../../src/model/protocol/config/config.ts";
 import { createEmbedding } from "../../src/model/vector/embedding.ts";
 import { precomputeVectors } from "../generate/wordVectors/precomputedVectors.ts";
-import { isLongSuite } from "../support/cases.ts";
 import { cosine } from "../support/cosine.ts";
 import { euclideanNorm, rankedIds } from "./bruteForceSearch.ts";
 import { HELD_OUT_QUERIES, TUNING_QUERIES } from "./categoryQueries.ts";
@@ -69,7 +68,7 @@ function formatTopKHits(ranks: readonly number[]): string {
 describe("semantic product search", () => {
   const [letters, meaning] = [shopBy(undefined), shopBy("meaning")];
 
-  it.runIf(isLongSuite)("answers far more queries than lexical search, and keeps categories together", () => {
+  it("answers far more queries than lexical search, and keeps categories together", () => {
     const figures = [letters, meaning].map((shop) => ({
       tuned: `${shop.answered(TUNING_QUERIES).length} of 96`,
       heldBack: `${shop.answered(HELD_OUT_QUERIES).length} of 64`,

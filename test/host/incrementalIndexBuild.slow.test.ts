@@ -12,7 +12,7 @@ import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { advanceIndex } from "../../src/model/replica/searchIndex.ts";
 import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { dropOtherGraphs } from "../../src/model/vector/hnswCache.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 import { clusteredData } from "../support/clusteredVectors.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
@@ -103,7 +103,7 @@ describe("replicas without an index", () => {
     });
   }
 
-  it.runIf(isLongSuite)("build it in slices before a single step", async () => {
+  it("build it in slices before a single step", async () => {
     const { session, host } = await opened(false);
     for (let steps = 0; steps < 200; steps += 1) await session.step();
     expect(isFarBehind({ done: 0, total: host.most })).toBe(false);
@@ -131,7 +131,7 @@ describe("replicas without an index", () => {
     expect((await session.ask("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(ITEMS);
   });
 
-  it.runIf(isLongSuite)("stop building on a switch to exact search, and still replay identically", async () => {
+  it("stop building on a switch to exact search, and still replay identically", async () => {
     for (const playing of [false, true]) {
       const { session, host } = await opened(playing);
       // The build may finish quickly, so use the first frame that shows progress.
@@ -176,7 +176,7 @@ describe("replicas without an index", () => {
     expect([after.indexing, after.config.cluster.searchIndex]).toEqual([undefined, undefined]);
   });
 
-  it.runIf(isLongSuite)("are re-evaluated only when their data or index settings change", async () => {
+  it("are re-evaluated only when their data or index settings change", async () => {
     const { session, host } = await opened(false);
     const first = await session.ask("indexReport");
     expect(await session.ask("indexReport")).toEqual(first);

@@ -20,7 +20,7 @@ import { advanceIndex, indexProgress } from "../../src/model/replica/searchIndex
 import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import { installKernels, scalarKernel } from "../../src/model/vector/dotProductKernel.ts";
 import { dropOtherGraphs, graphsInMemory } from "../../src/model/vector/hnswCache.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 import { clusteredItems } from "../support/clusteredVectors.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { shardedTestConfig } from "../support/shardedClusters.ts";
@@ -103,7 +103,7 @@ describe("a run with approximate indexes", () => {
     expect(runTo(withMonitor(new InlineRun(config, datasetByName("products"))))).toBe(plain);
   });
 
-  it.runIf(isLongSuite)("has the same hash on every host and after seeking", async () => {
+  it("has the same hash on every host and after seeking", async () => {
     const history: ReferenceRun = { name: "with indexes", inputs, comparedAt: [seconds(3), seconds(6), END] };
     const hashes = computeReferenceHashes(history, "event");
     for (const host of [new InlineHost(), new PortHost(new ChannelProvider())]) {
@@ -120,7 +120,7 @@ describe("a run with approximate indexes", () => {
     }
   });
 
-  it.runIf(isLongSuite)("continues identically from any checkpoint", () => {
+  it("continues identically from any checkpoint", () => {
     const timeline = new Timeline(inputs, datasetByName("products"), 400);
     const way = timeline.replayTo(END);
     way.advance(() => {
@@ -216,7 +216,7 @@ describe("the index report", () => {
     session.close();
   });
 
-  it.runIf(isLongSuite)("is the same on every host, including after seeking back", async () => {
+  it("is the same on every host, including after seeking back", async () => {
     const query = datasetByName("products").items[7]?.drafts[0]?.embedding ?? new Float32Array();
     const told = async (host: ReplicaHost) => {
       const session = new HostedSession({ host, datasetByName });
@@ -327,7 +327,7 @@ describe("a large index", () => {
     session.close();
   });
 
-  it.runIf(isLongSuite)("is rebuilt after a restart without changing the history", async () => {
+  it("is rebuilt after a restart without changing the history", async () => {
     const all = [
       at(1, { kind: "setSearchIndex", index }),
       at(2, { kind: "crash", replicaId: r2 }),

@@ -9,7 +9,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { SEEKABLE_EVENTS } from "../../src/model/protocol/session.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { caseCount } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 const r1 = replicaId(1);
@@ -113,7 +113,7 @@ describe("seeking", () => {
     expect((await session.pull()).runHash).toBe(straight);
   });
 
-  it.runIf(isLongSuite)("switches branches from a shared checkpoint and delivers only later events", async () => {
+  it("switches branches from a shared checkpoint and delivers only later events", async () => {
     const session = await aSession();
     await session.runTo(seconds(50));
     await session.command({ kind: "crash", replicaId: r1 });

@@ -14,8 +14,8 @@ import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import { addFailures, FAILURE_STEPS, NO_FAILURES } from "../../src/model/protocol/requests/requests.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { MAX_LISTED_WRITES, type WriteList } from "../../src/model/protocol/writes/writeList.ts";
-import "../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../support/cases.ts";
+import "../../src/model/shards/shardedRun.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 
 function prepare(inputs: RunInputs) {

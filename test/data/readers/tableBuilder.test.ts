@@ -9,7 +9,6 @@ import {
   VectorFileError,
   type VectorReadOptions,
 } from "../../../src/data/readers/vectorTable.ts";
-import { isLongSuite } from "../../support/cases.ts";
 
 type Given = Pick<Row, "id" | "values">;
 
@@ -104,7 +103,7 @@ describe("more rows than fit", () => {
     }
   });
 
-  it.runIf(isLongSuite)("are rejected with suggested samples, without parsing the excess", () => {
+  it("are rejected with suggested samples, without parsing the excess", () => {
     const table = new TableBuilder({});
     const values = new Float32Array(4_096).fill(1);
     const fits = rowsThatFit(values.length);

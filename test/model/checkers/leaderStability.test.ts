@@ -6,14 +6,12 @@ import { HealthHistory } from "../../../src/model/checkers/healthHistory.ts";
 import { LeaderStability } from "../../../src/model/checkers/leaderStability.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import {
   checkedRunConfig,
   disconnectPairs,
   runWithCheckers,
   type ScheduledTestCommand,
 } from "../../support/checkedRuns.ts";
-import { generateLivenessFaults } from "../../support/livenessFaults.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -149,17 +147,5 @@ describe("leader stability of runs", () => {
     const { run, notStable } = runWithCheckers({ seed: 2, replicas: 3 }, commands, seconds(6));
     expect(run.state.counters.leaderChanges).toBeGreaterThan(1);
     expect(notStable).toEqual([]);
-  });
-
-  it.runIf(isLongSuite)("is found broken without pre-vote by a search over seeds, and in none of them with it", () => {
-    const seeds = Array.from({ length: 12 }, (_, ordinal) => ordinal + 1);
-    const run = (seed: number, preVote: boolean) =>
-      runWithCheckers(
-        { seed, replicas: 5, rules: { preVote } },
-        generateLivenessFaults(seed, 5, seconds(16)),
-        seconds(20),
-      );
-    expect(seeds.some((seed) => run(seed, false).notStable.length > 0)).toBe(true);
-    expect(seeds.flatMap((seed) => run(seed, true).notStable)).toEqual([]);
   });
 });

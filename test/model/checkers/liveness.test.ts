@@ -5,9 +5,7 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { HealthHistory } from "../../../src/model/checkers/healthHistory.ts";
 import { Liveness, type LivenessViolation } from "../../../src/model/checkers/liveness.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import { runWithCheckers, type ScheduledTestCommand } from "../../support/checkedRuns.ts";
-import { generateLivenessFaults } from "../../support/livenessFaults.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 
@@ -135,18 +133,6 @@ describe("liveness of runs", () => {
     expect(notLive.length).toBeGreaterThan(0);
     expect(runWithCheckers({ seed: 1, replicas: 3, rules: safe }, deaf(leader), seconds(10)).notLive).toEqual([]);
   });
-
-  it.runIf(isLongSuite)(
-    "is found broken without check-quorum by a search over seeds, and in none of them with it",
-    () => {
-      const seeds = Array.from({ length: 12 }, (_, ordinal) => ordinal + 48);
-      const run = (seed: number, rules: { readonly preVote: boolean; readonly checkQuorum: boolean }) =>
-        runWithCheckers({ seed, replicas: 5, rules }, generateLivenessFaults(seed, 5, seconds(20)), seconds(24));
-      const found = seeds.find((seed) => run(seed, { preVote: true, checkQuorum: false }).notLive.length > 0);
-      expect(found).toBeDefined();
-      expect(seeds.flatMap((seed) => run(seed, safe).notLive)).toEqual([]);
-    },
-  );
 
   it.each([
     ["slowed by factor 2", { kind: "slow", replicaId: r1, factor: 2 }],

@@ -13,7 +13,6 @@ import { DEFAULT_CLUSTER, defaultRun, MODEL_VERSION } from "../../../src/model/p
 import type { ChronicleSpan } from "../../../src/model/protocol/events/chronicle.ts";
 import { isNextFact } from "../../../src/model/protocol/events/events.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { recordChronicle } from "../../support/recordChronicle.ts";
 
@@ -93,7 +92,7 @@ describe("a chronicle", () => {
     );
   });
 
-  it.runIf(isLongSuite)("changes nothing of the run, and nothing of its checkpoints", () => {
+  it("changes nothing of the run, and nothing of its checkpoints", () => {
     const timeline = createCheckpointedTimeline(chaos, seconds(20));
     recordChronicle(timeline, { from: seconds(3), to: seconds(16), limit: LIMIT });
     const way = timeline.replayTo(seconds(20));
@@ -144,7 +143,7 @@ describe("a chronicle", () => {
     expect(sent.length).toBeGreaterThan(0);
   });
 
-  it.runIf(isLongSuite)("links deferred work consistently when recording starts mid-run", () => {
+  it("links deferred work consistently when recording starts mid-run", () => {
     const commands = [
       { at: seconds(1), command: { kind: "pause", replicaId: replicaId(3) } },
       { at: seconds(2), command: { kind: "resume", replicaId: replicaId(3) } },

@@ -31,7 +31,7 @@ import type { Frame } from "../../../src/model/protocol/frame.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { convertRunToMode } from "../../../src/view/store/leaderless/modeConversion.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
 // Colour vectors have only three dimensions, which keeps searches cheap.
@@ -132,7 +132,7 @@ describe("modes compared from the playhead", () => {
     expect(new Set(runs.map(({ runHash }) => runHash)).size).toBe(3);
   });
 
-  it.runIf(isLongSuite)("keep the script, except for steps that set the mode", () => {
+  it("keep the script, except for steps that set the mode", () => {
     const script = markAllScripted(inputsOf(darkSite)).commands;
     const mode = { kind: "setMode", mode: "quorum" } as const;
     const choices = [mode, { kind: "leftOut", step: mode } as const];
@@ -159,7 +159,7 @@ describe("modes compared from the playhead", () => {
     expect(asynchronous?.unavailable).toBeLessThan(seconds(1));
   });
 
-  it.runIf(isLongSuite)("count only what happens after the playhead", () => {
+  it("count only what happens after the playhead", () => {
     for (const { inputs, measures } of runs) {
       const [start, end] = [micros(span.from - 1), span.to].map((at) => replay(inputs, dataset, at).state);
       const [before, behind] = [present(start, "the beginning"), present(end, "the end")];
@@ -168,7 +168,7 @@ describe("modes compared from the playhead", () => {
     }
   });
 
-  it.runIf(isLongSuite)("count every write once, however late its acknowledgement came", () => {
+  it("count every write once, however late its acknowledgement came", () => {
     const late = runs.map(({ inputs, measures }) => {
       const run = replay(inputs, dataset, micros(span.from - 1));
       const told: Record<string, Set<number>> = {};
@@ -222,7 +222,7 @@ describe("modes compared from the playhead", () => {
     expect(frames.map(({ config }) => config.cluster.mode)).toEqual(runs.map(({ name }) => name));
   });
 
-  it.runIf(isLongSuite)("give the same result in slices and report progress", () => {
+  it("give the same result in slices and report progress", () => {
     const other = new RunComparer(order, datasetByName);
     const shares: number[] = [];
     while (!other.advance(() => true)) shares.push(other.share);
@@ -366,7 +366,7 @@ describe("a command on the leader", () => {
     }
   });
 
-  it.runIf(isLongSuite)("reports when it hits a different replica", () => {
+  it("reports when it hits a different replica", () => {
     const found = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => {
       const inputs = inputsOf([...commands], seed);
       const span = { from: micros(0), to: seconds(18) };
@@ -392,7 +392,7 @@ describe("a column of the other cluster type", () => {
   const span = { from: seconds(5.5), to: seconds(11) };
   const open = inputsOf([...chosen, ...killed]);
 
-  it.runIf(isLongSuite)("is the run that the page opens when that mode is chosen there, both ways", () => {
+  it("is the run that the page opens when that mode is chosen there, both ways", () => {
     const columns = [{ ...leaderless, writeQuorum: 3, readQuorum: 1 }] as const;
     const [unled] = compared({ kind: "settings", columns, inputs: open, since: "here", ...span });
     const told = convertRunToMode("leaderless", { ...open, commands: chosen }, span.from, []);

@@ -9,7 +9,7 @@ import { type Command, createKillCommand } from "../../../src/model/protocol/com
 import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
 import { isMajorityOf } from "../../../src/model/protocol/membership/membership.ts";
 import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import type { CheckedRunOptions } from "../../support/checkedRuns.ts";
 import {
   c1,
@@ -107,7 +107,7 @@ describe("safety", () => {
     expect(haveDisjointMajorities(replicaIds(4), [r1, r2])).toBe(false);
   });
 
-  it.runIf(isLongSuite)("3: the single-server change bug of 2015 loses writes only without commitBeforeChange", () => {
+  it("3: the single-server change bug of 2015 loses writes only without commitBeforeChange", () => {
     const lost = (commitBeforeChange: boolean) =>
       [1, 2, 3, 4].map(
         (seed) => runStory(runOverlappingRemovals, { seed, replicas: 4, rules: { commitBeforeChange } }).lost,
@@ -181,22 +181,19 @@ describe("availability", () => {
     expect(group.voters).toEqual(replicaIds(6));
   });
 
-  it.runIf(isLongSuite)(
-    "10: catch-up rounds shrink geometrically, unless the bandwidth is too low for the write rate",
-    () => {
-      const rounds = (bandwidth: number) =>
-        ofProducts({ workload: { writesPerSecond: 20 } })
-          .at(1, ADD, limitBandwidth(r4, bandwidth))
-          .at(30)
-          .facts("roundEnded");
-      const wide = rounds(80_000);
-      const [first = 0, second = 0, third = 0] = wide.map(({ took }) => took);
-      expect(wide.at(-1)?.caughtUp).toBe(true);
-      expect(second / first).toBeLessThan(0.6);
-      expect(third / second / (second / first)).toBeCloseTo(1, 0);
-      expect(rounds(25_000).filter(({ caughtUp }) => caughtUp)).toEqual([]);
-    },
-  );
+  it("10: catch-up rounds shrink geometrically, unless the bandwidth is too low for the write rate", () => {
+    const rounds = (bandwidth: number) =>
+      ofProducts({ workload: { writesPerSecond: 20 } })
+        .at(1, ADD, limitBandwidth(r4, bandwidth))
+        .at(30)
+        .facts("roundEnded");
+    const wide = rounds(80_000);
+    const [first = 0, second = 0, third = 0] = wide.map(({ took }) => took);
+    expect(wide.at(-1)?.caughtUp).toBe(true);
+    expect(second / first).toBeLessThan(0.6);
+    expect(third / second / (second / first)).toBeCloseTo(1, 0);
+    expect(rounds(25_000).filter(({ caughtUp }) => caughtUp)).toEqual([]);
+  });
 
   it("10: a learner is not promoted after ten rounds that each take an election timeout or longer", () => {
     const far = { ...DEFAULT_NETWORK.quality, latency: { kind: "constant", value: millis(200) } } as const;
@@ -325,13 +322,10 @@ describe("restarting all three", () => {
     };
   }
 
-  it.runIf(isLongSuite)(
-    "costs two elections in order, one with the leader last, and no pause to speak of after a handover",
-    () => {
-      const [inOrder, last, handed] = [cost(false, false), cost(true, false), cost(true, true)];
-      expect([inOrder.elections >= 2, last.elections, handed.elections]).toEqual([true, 1, 1]);
-      expect(last.pause).toBeGreaterThan(millis(150));
-      expect([handed.unanswered, handed.pause < millis(150)]).toEqual([0, true]);
-    },
-  );
+  it("costs two elections in order, one with the leader last, and no pause to speak of after a handover", () => {
+    const [inOrder, last, handed] = [cost(false, false), cost(true, false), cost(true, true)];
+    expect([inOrder.elections >= 2, last.elections, handed.elections]).toEqual([true, 1, 1]);
+    expect(last.pause).toBeGreaterThan(millis(150));
+    expect([handed.unanswered, handed.pause < millis(150)]).toEqual([0, true]);
+  });
 });

@@ -10,7 +10,6 @@ import { type MergedAnswer, probeResults } from "../../../src/model/protocol/sha
 import { computeCentroids, shardsByDistance } from "../../../src/model/shards/kMeansSharding.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { createEmbedding } from "../../../src/model/vector/embedding.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import { createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -79,24 +78,21 @@ function answersOf(run: ShardedRun, until: number): readonly MergedAnswer[] {
 const searching = { workload: { writesPerSecond: 0, searchesPerSecond: 20 } };
 
 describe("a search of the nearest shards", () => {
-  it.runIf(isLongSuite)(
-    "has about 77% recall from one of six shards with letter embeddings, and 93% with semantic ones",
-    () => {
-      const expected = { letters: [77, 88, 94, 97], meaning: [93, 98, 99, 100] } as const;
-      for (const embedding of ["letters", "meaning"] as const) {
-        const { workload } = shardedTestConfig(1, {}, searching);
-        const own = embedding === "meaning" ? { workload: { ...workload, embedding } } : searching;
-        const probes = [1, 2, 3].flatMap((seed) => {
-          const run = createMonitoredShardedRun(shardedTestConfig(seed, { by: "nearness" }, own), products);
-          return [probeResults(answersOf(run, 8))];
-        });
-        for (const [at, share] of expected[embedding].entries()) {
-          const mean = probes.reduce((sum, probe) => sum + (probe[at]?.recall ?? 0), 0) / probes.length;
-          expect(Math.abs(mean * 100 - share), `${embedding}, ${at + 1} asked: ${mean}`).toBeLessThan(4);
-        }
+  it("has about 77% recall from one of six shards with letter embeddings, and 93% with semantic ones", () => {
+    const expected = { letters: [77, 88, 94, 97], meaning: [93, 98, 99, 100] } as const;
+    for (const embedding of ["letters", "meaning"] as const) {
+      const { workload } = shardedTestConfig(1, {}, searching);
+      const own = embedding === "meaning" ? { workload: { ...workload, embedding } } : searching;
+      const probes = [1, 2, 3].flatMap((seed) => {
+        const run = createMonitoredShardedRun(shardedTestConfig(seed, { by: "nearness" }, own), products);
+        return [probeResults(answersOf(run, 8))];
+      });
+      for (const [at, share] of expected[embedding].entries()) {
+        const mean = probes.reduce((sum, probe) => sum + (probe[at]?.recall ?? 0), 0) / probes.length;
+        expect(Math.abs(mean * 100 - share), `${embedding}, ${at + 1} asked: ${mean}`).toBeLessThan(4);
       }
-    },
-  );
+    }
+  });
 
   it("queries nprobe shards and attributes every miss to an unqueried shard", () => {
     const answers = answersOf(

@@ -5,7 +5,7 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
 import type { MachineId, MergedAnswer, Routing } from "../../../src/model/protocol/shards/shards.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import { shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -82,7 +82,7 @@ describe.each(SEEDS)("a client of a sharded cluster, seed %i", (seed) => {
     },
   );
 
-  it.runIf(isLongSuite)("retries an unresponsive replica with one query at a time", () => {
+  it("retries an unresponsive replica with one query at a time", () => {
     const run = storeOf("nearest", { workload: { ...workload, askAgainAfter: ZERO } });
     run.command({ kind: "crash", replicaId: DEAD });
     const inVain = firstAsked(run, 40).filter(({ machine }) => machine === DEAD);

@@ -8,7 +8,7 @@ import { type Kernel, scalarKernel } from "../../../src/model/vector/dotProductK
 import { HnswGraph, type HnswParams, type Visit } from "../../../src/model/vector/hnsw.ts";
 import { createJournal, type Insertion, levelOf, recordInJournal } from "../../../src/model/vector/hnswInsertionLog.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import { clusteredItems, itemsFromEmbeddings } from "../../support/clusteredVectors.ts";
 import { EXPECTED_GRAPH_FINGERPRINT, graphFingerprint } from "../../support/hnswFingerprint.ts";
 import { embeddings } from "../../support/vectors.ts";
@@ -95,7 +95,7 @@ describe("a graph", () => {
     expect(found[0]).toBeLessThan(found[2] ?? 0);
   });
 
-  it.runIf(isLongSuite)("has poor recall on uniform high-dimensional vectors", () => {
+  it("has poor recall on uniform high-dimensional vectors", () => {
     const even = journalOf(itemsFromEmbeddings(embeddings(5, 96, 3_000)));
     const queries = journalOf(itemsFromEmbeddings(embeddings(6, 96, 40)));
     const share = recall(graphOf(even), even, queries, 32);
@@ -113,7 +113,7 @@ describe("a graph", () => {
     }
   });
 
-  it.runIf(isLongSuite)("gives different low-ef results for different level draws", () => {
+  it("gives different low-ef results for different level draws", () => {
     const other = graphOf(journalOf(clusteredItems(7, 24, 1_500), 2));
     const queries = journalOf(clusteredItems(7, 24, 60, 1_500));
     const answers = (of: HnswGraph, ef: number) =>

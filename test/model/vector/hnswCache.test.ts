@@ -9,7 +9,6 @@ import {
   missingInsertions,
 } from "../../../src/model/vector/hnswCache.ts";
 import { createJournal, type Journal } from "../../../src/model/vector/hnswInsertionLog.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import { clusteredItems } from "../../support/clusteredVectors.ts";
 
 const SHAPE = { m: 4, efConstruction: 16 };
@@ -78,7 +77,7 @@ describe("cached graphs", () => {
     expect(graphsInMemory().count).toBe(5);
   });
 
-  it.runIf(isLongSuite)("of different replicas never evict each other, even over the byte limit", () => {
+  it("of different replicas never evict each other, even over the byte limit", () => {
     dropOtherGraphs([]);
     const data = clusteredItems(33, 2_000, 60);
     const journals = Array.from({ length: 20 }, (_, owner) => rewritten(owner + 1, 2, data));

@@ -7,7 +7,6 @@ import { builtInToLoadedScenario } from "../../../src/view/controllers/builtInSc
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
 import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";
-import { isLongSuite } from "../../support/cases.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 const quorum = { kind: "setMode", mode: "quorum" } as const;
@@ -46,7 +45,7 @@ describe("a scenario's script", () => {
     expect((await page.session.inputs()).inputs.commands).toEqual(page.script);
   });
 
-  it.runIf(isLongSuite)("is restored in full on restart, even for a run opened from a link", async () => {
+  it("is restored in full on restart, even for a run opened from a link", async () => {
     const page = await aLesson();
     page.store.setState({ lesson: undefined });
     await tryCommand(page, quorum);

@@ -5,7 +5,6 @@ import { MAX_DIMENSION } from "../../../../src/data/readers/vectorTable.ts";
 import { latestCommandTime } from "../../../../src/data/scenarios/exportScenario.ts";
 import { encodeVectorBase64 } from "../../../../src/data/scenarios/parsing/valueCodecs.ts";
 import { loadWordTable } from "../../../../src/data/wordVectors/wordTable.ts";
-import { isLongSuite } from "../../../support/cases.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 
 // Semantic embeddings need the word table.
@@ -372,7 +371,7 @@ describe("very large scenarios", () => {
     expect(readScenario(text, { until: seconds(3_600) })).toMatchObject({ ok: false });
   });
 
-  it.runIf(isLongSuite)("reads a long list and reports its first invalid entry", () => {
+  it("reads a long list and reports its first invalid entry", () => {
     const actions = Array(130_000).fill({ at: "2s", do: "heal" });
     expect(problemWith({ actions, until: "1s" })).toBe("nothing");
     expect(latestCommandTime(Array(130_000).fill({ at: seconds(2) }), seconds(1))).toBe(seconds(2));
@@ -402,7 +401,7 @@ describe("very large scenarios", () => {
     expect([vectors.length, new Set(vectors).size]).toEqual([1_998, 2]);
   });
 
-  it.runIf(isLongSuite)("keeps errors short for very long or very many requirements", () => {
+  it("keeps errors short for very long or very many requirements", () => {
     const long = "writes.lots".padEnd(3_000_000, "x");
     expect(line(problemWith({ require: [{ [long]: { most: 1 } }] }))).toEqual(short);
     expect(line(problemWith({ require: [long] }))).toEqual(short);

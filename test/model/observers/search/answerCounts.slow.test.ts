@@ -19,7 +19,7 @@ import type { Entry } from "../../../../src/model/protocol/replication/log.ts";
 import { termAt } from "../../../../src/model/replica/log.ts";
 import { createEmbedding } from "../../../../src/model/vector/embedding.ts";
 import { findNearest } from "../../../../src/model/vector/exactSearch.ts";
-import { caseCount, isLongSuite } from "../../../support/cases.ts";
+import { caseCount } from "../../../support/cases.ts";
 import { dataChurnCommands, dataChurnConfig } from "../../../support/dataChurnRun.ts";
 import { clientFiguresOf, countTimedOutWrites } from "../../../support/requestCounts.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
@@ -223,7 +223,7 @@ describe("answer counts", () => {
     for (const count of [...Object.values(kinds), staleReads]) expect(count).toBeGreaterThan(0);
   });
 
-  it.runIf(isLongSuite)("continue identically in a copied run and do not affect the hash", () => {
+  it("continue identically in a copied run and do not affect the hash", () => {
     const { run } = busyRun(2, true);
     run.runUntil(seconds(2));
     const copy = copyRun(run, tinyDataset);

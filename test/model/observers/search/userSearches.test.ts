@@ -9,7 +9,6 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { listUserSearches } from "../../../../src/model/observers/search/userSearches.ts";
 import { type ClusterConfig, defaultRun } from "../../../../src/model/protocol/config/config.ts";
-import { isLongSuite } from "../../../support/cases.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
@@ -129,7 +128,7 @@ describe("a user's search", () => {
     expect(listUserSearches(monitorOf(run.state).searches).map(({ k }) => k)).toEqual([6, 5, 4, 3]);
   });
 
-  it.runIf(isLongSuite)("shows a fault exactly where the answer is counted as stale, while others write", () => {
+  it("shows a fault exactly where the answer is counted as stale, while others write", () => {
     const cluster = { replicaCount: 3, writeQuorum: 1, readQuorum: 1 };
     const config = leaderlessTestConfig({ seed: 1, cluster, leaderless: { confirmNeighbours: false } });
     const run = withMonitor(new InlineRun(config, CONTENDED_DATASET));

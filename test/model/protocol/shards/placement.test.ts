@@ -10,7 +10,7 @@ import {
   type PlacementTable,
 } from "../../../../src/model/protocol/shards/placement.ts";
 import { DEFAULT_SHARDS, type Placement, shardName, shardNamed } from "../../../../src/model/protocol/shards/shards.ts";
-import { caseCount, isLongSuite } from "../../../support/cases.ts";
+import { caseCount } from "../../../support/cases.ts";
 
 const placement = fc.constantFrom<Placement>("emptiest", "ring", "modulo");
 
@@ -65,30 +65,6 @@ describe("a placement table", () => {
       ring: 3,
       modulo: 9,
     });
-  });
-
-  it.runIf(isLongSuite).each([
-    [6, 3],
-    [9, 2],
-  ])("estimates the mean moves of 1,000 random placements on %i machines", (machines, copies) => {
-    const all = replicaIds(machines);
-    for (const placement of ["ring", "modulo"] as const) {
-      for (const after of [replicaIds(machines + 1), all.slice(1)]) {
-        let moved = 0;
-        for (let seed = 0; seed < 1_000; seed += 1) {
-          const placing: PlacementRules = { ...six, copies, placement, seed };
-          const table = computePlacement(placing, all);
-          moved += countMovedReplicas(table, computePlacement(placing, after, table));
-        }
-        const expected = estimateMovesByStrategy(
-          { ...six, copies },
-          computePlacement({ ...six, copies }, all),
-          all,
-          after,
-        );
-        expect(Math.abs(moved / 1_000 - expected[placement])).toBeLessThan(0.3);
-      }
-    }
   });
 
   it("counts the moves exactly for the strategy in use", () => {

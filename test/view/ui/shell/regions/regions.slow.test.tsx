@@ -9,7 +9,6 @@ import { millis, toMillis } from "../../../../../src/base/units.ts";
 import { regionRoundTrips, roundTrip } from "../../../../../src/model/protocol/network/roundTrips.ts";
 import "../../../../../src/view/ui/shell/regions/RegionsDialog.tsx";
 import { SidePanel } from "../../../../../src/view/ui/shell/panels/SidePanel.tsx";
-import { isLongSuite } from "../../../../support/cases.ts";
 import { renderDialogs } from "../../../../support/renderDialogs.tsx";
 import type { RenderedPart } from "../../../../support/renderPart.tsx";
 import { openSettings } from "../../../../support/settings.ts";
@@ -65,7 +64,7 @@ describe("the dialog for regions", () => {
     expect(app.session.opened).toEqual([]);
   });
 
-  it.runIf(isLongSuite)("accepts custom regions, replica counts, round trips and leader", async () => {
+  it("accepts custom regions, replica counts, round trips and leader", async () => {
     const app = await renderDialogs({ beside: <SidePanel /> });
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Two regions ?Virginia/ }));

@@ -10,7 +10,6 @@ import { loadStoredLessons } from "../../../../../src/view/storage/lessonStorage
 import { renderApp } from "../../../../support/renderApp.tsx";
 import "../../../../../src/view/ui/teaching/lessonEditor/LessonEditorDialog.tsx";
 import "../../../../../src/view/ui/teaching/catalog/UserLessonList.tsx";
-import { isLongSuite } from "../../../../support/cases.ts";
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
 
 beforeEach(() => localStorage.clear());
@@ -78,7 +77,7 @@ it("offers questions that the run can answer, and warns about an invalid one", a
   expect(readSavedLessons()).toMatchObject([{ scenes: [{ ask: { kind: "number", measure: { of: "saved" } } }] }]);
 });
 
-it.runIf(isLongSuite)("edits wrong-answer feedback, its trial actions and the closing suggestion", async () => {
+it("edits wrong-answer feedback, its trial actions and the closing suggestion", async () => {
   const { user, dialog } = await openEditor();
   const list = (name: string | RegExp) => within(dialog).getByRole("combobox", { name });
   const asked = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
@@ -114,7 +113,7 @@ it.runIf(isLongSuite)("edits wrong-answer feedback, its trial actions and the cl
   expect(readSavedLessons()[0]?.scenes[0]?.ask?.wrong).toBeUndefined();
 });
 
-it.runIf(isLongSuite)("lets the author draw the tempting answer to a curve question", async () => {
+it("lets the author draw the tempting answer to a curve question", async () => {
   const { user, dialog } = await openEditor();
   const list = await within(dialog).findByRole("combobox", { name: /^What to ask/ });
   await user.selectOptions(list, within(list).getByRole("option", { name: /^Longest lag of r3/ }));

@@ -20,7 +20,6 @@ import {
   restoreLessonRun,
   syncLessonWithRun,
 } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";
-import { isLongSuite } from "../../../../support/cases.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../../../support/headlessPage.ts";
 
 const play = ({ store }: HeadlessPage) => selectLessonProgress(store.getState());
@@ -74,29 +73,26 @@ it("recomputes the answer when the mode is changed during a question", async () 
   expect(describeLessonStep(there).title).toBe(`In this run the answer is: ${formatSceneAnswer(question, truth)}.`);
 });
 
-it.runIf(isLongSuite)(
-  "skips a question that no longer has an answer, and asks it again once the run is restored",
-  async () => {
-    const page = await playToQuestion("who-leads");
-    const before = truthOf(page).truth;
-    const kill = () => tryCommand(page, { kind: "crash", replicaId: replicaId(before.value) });
-    await kill();
-    // No leader can be elected any more.
-    await waitForStep(page, "said", true);
-    const isAlive = page.store.getState().replicas.find((one) => one.replicaId === before.value)?.alive;
-    expect(isAlive).toBe(false);
-    await undoRun(page);
-    await waitForStep(page, "asking");
-    expect(truthOf(page).truth).toEqual(before);
-    // The reopened run must still be held at the question.
-    await page.session.play();
-    expect((await page.session.pull()).playing).toBe(false);
+it("skips a question that no longer has an answer, and asks it again once the run is restored", async () => {
+  const page = await playToQuestion("who-leads");
+  const before = truthOf(page).truth;
+  const kill = () => tryCommand(page, { kind: "crash", replicaId: replicaId(before.value) });
+  await kill();
+  // No leader can be elected any more.
+  await waitForStep(page, "said", true);
+  const isAlive = () => page.store.getState().replicas.find((one) => one.replicaId === before.value)?.alive;
+  await expect.poll(isAlive).toBe(false);
+  await undoRun(page);
+  await waitForStep(page, "asking");
+  expect(truthOf(page).truth).toEqual(before);
+  // The reopened run must still be held at the question.
+  await page.session.play();
+  expect((await page.session.pull()).playing).toBe(false);
 
-    await kill();
-    // No leader can be elected any more.
-    await waitForStep(page, "said", true);
-    await restoreLessonRun(page);
-    await waitForStep(page, "asking");
-    expect(truthOf(page).truth).toEqual(before);
-  },
-);
+  await kill();
+  // No leader can be elected any more.
+  await waitForStep(page, "said", true);
+  await restoreLessonRun(page);
+  await waitForStep(page, "asking");
+  expect(truthOf(page).truth).toEqual(before);
+});

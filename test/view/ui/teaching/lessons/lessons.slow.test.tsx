@@ -14,7 +14,6 @@ import { returnToLive, showViolation } from "../../../../../src/view/controllers
 import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { parseUrlQuery } from "../../../../../src/view/ui/shell/share/urlQuery.ts";
 import { loadAllBuiltIns } from "../../../../support/builtInScenarios.ts";
-import { isLongSuite } from "../../../../support/cases.ts";
 import { lessonNamed } from "../../../../support/lessonStops.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { renderApp } from "../../../../support/renderApp.tsx";
@@ -100,7 +99,7 @@ describe("the lessons", () => {
     await waitFor(() => expect(document.querySelector(".study-sheet")).toBeNull());
   });
 
-  it.runIf(isLongSuite)("can be presented from the catalog", async () => {
+  it("can be presented from the catalog", async () => {
     const { services } = await renderApp();
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));

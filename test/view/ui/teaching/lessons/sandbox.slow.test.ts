@@ -28,7 +28,6 @@ import {
   tryGuess,
   tryLessonSuggestion,
 } from "../../../../../src/view/ui/teaching/lessons/sandbox.ts";
-import { isLongSuite } from "../../../../support/cases.ts";
 import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../support/headlessPage.ts";
 import { initialLessonProgress, lessonNamed } from "../../../../support/lessonStops.ts";
 
@@ -52,7 +51,7 @@ async function playedTo(name: string, wanted: "asking" | "over"): Promise<Headle
 
 const leaders = ({ store }: HeadlessPage) => store.getState().lanes.leaderships.map(({ replicaId }) => replicaId);
 
-it.runIf(isLongSuite)("performs the closing suggestion, then returns to the lesson", async () => {
+it("performs the closing suggestion, then returns to the lesson", async () => {
   const page = await playedTo("who-leads", "over");
   const tryThis = play(page)?.chapter.facts.tryThis;
   await tryLessonSuggestion(page);

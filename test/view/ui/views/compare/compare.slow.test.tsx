@@ -152,7 +152,7 @@ describe("comparing the modes", () => {
     expect(sentence).toContain("Quorum W=2 has the fewest failed reads or searches");
   });
 
-  it.runIf(isLongSuite)("recomputes only the edited column", async () => {
+  it("recomputes only the edited column", async () => {
     let goOn: (() => void) | undefined;
     let opened = 0;
     const openComparison: OpenComparison = (order) => {
@@ -288,7 +288,7 @@ describe("comparing the modes", () => {
     await tableIn(dialog);
   });
 
-  it.runIf(isLongSuite)("offers to compare branches when there are any", async () => {
+  it("offers to compare branches when there are any", async () => {
     const { user, dialog, store, session } = await openCompare({}, []);
     expect(within(dialog).queryByRole("button", { name: "Branches" })).toBeNull();
     const { inputs } = await session.inputs();

@@ -5,12 +5,12 @@ import type { Micros } from "../../../../../../src/base/units.ts";
 import { datasetByName } from "../../../../../../src/data/datasets/dataset.ts";
 import { createLessonProgress } from "../../../../../../src/view/store/lessons/lessonProgress.ts";
 import { loadBuiltInLesson } from "../../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
+import { isLongSuite } from "../../../../../support/cases.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun } from "../../../../../support/shardedClusters.ts";
 import "../../../../../../src/view/ui/views/cluster/shards/ShardGrid.tsx";
 import "../../../../../../src/view/ui/views/map/shardMap/ShardMap.tsx";
-import { isLongSuite } from "../../../../../support/cases.ts";
 
 beforeEach(mockDesktopViewport);
 
@@ -55,7 +55,7 @@ async function marks(): Promise<readonly string[]> {
   });
 }
 
-it.runIf(isLongSuite)("shows a search that waits for a crashed machine beside one that hedges", async () => {
+it("shows a search that waits for a crashed machine beside one that hedges", async () => {
   const show = await opened("one-dead-machine");
   await show(2, "asking");
   expect(await marks()).toEqual(["m4 | down"]);
@@ -71,7 +71,7 @@ it.runIf(isLongSuite)("shows a search that waits for a crashed machine beside on
   expect(screen.getByText(/^6 of 6/)).toBeVisible();
 });
 
-it.runIf(isLongSuite)("marks the one shard whose writes are blocked", async () => {
+it("marks the one shard whose writes are blocked", async () => {
   const show = await opened("one-leader-of-six");
   await show(2, "asking");
   expect(await marks()).toEqual(["m4 | dies"]);

@@ -6,10 +6,10 @@ import { runScenario } from "../../src/cli/headless.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { quantilesOf } from "../../src/model/observers/quantiles.ts";
 import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
-import { isLongSuite } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { compileTestScenario } from "./scenarioHelpers.ts";
 
-const SEEDS = [1, 2, 3];
+const SEEDS = [1, 2, 3].slice(0, caseCount(3, 1));
 
 const lan = {
   format: "replicascope-scenario",
@@ -29,22 +29,19 @@ const lan = {
 };
 
 describe("a sharded cluster with 10 ms of work per search and machine", () => {
-  it.runIf(isLongSuite).each(SEEDS)("answers every search completely with one machine down, seed %i", (seed) => {
+  it.each(SEEDS)("answers every search completely with one machine down, seed %i", (seed) => {
     const { answers, reads, latencyMs } = runScenario(compileTestScenario({ ...lan, seed })).report;
     expect(reads.askAgainAfterMs).toBe(63);
     expect(answers).toMatchObject({ partial: 0, none: 0, skipped: 0 });
     expect(latencyMs.client.search.p99).toBeLessThan(100);
   });
 
-  it.runIf(isLongSuite)(
-    "wastes its hedged reads and returns partial answers if the hedge delay ignores processing time",
-    () => {
-      const workload = { ...lan.workload, askAgainAfter: "2ms" };
-      const shards = { ...lan.shards, routing: "next" };
-      const { answers } = runScenario(compileTestScenario({ ...lan, seed: 1, workload, shards })).report;
-      expect(answers?.partial).toBeGreaterThan(30);
-    },
-  );
+  it("wastes its hedged reads and returns partial answers if the hedge delay ignores processing time", () => {
+    const workload = { ...lan.workload, askAgainAfter: "2ms" };
+    const shards = { ...lan.shards, routing: "next" };
+    const { answers } = runScenario(compileTestScenario({ ...lan, seed: 1, workload, shards })).report;
+    expect(answers?.partial).toBeGreaterThan(30);
+  });
 });
 
 /** Returns the median search latency in milliseconds after a crash, at 60 searches per second. */
@@ -86,7 +83,7 @@ describe("a sharded cluster with HNSW indexes", () => {
     return runScenario(compileTestScenario(file)).report.latencyMs.client.search.p50 ?? Number.NaN;
   }
 
-  it.runIf(isLongSuite)("searches more slowly with a larger ef, even if only scanTime is set", () => {
+  it("searches more slowly with a larger ef, even if only scanTime is set", () => {
     const [narrow, wide] = [median(10), median(100)];
     expect(narrow).toBeGreaterThan(1);
     expect(wide).toBeGreaterThan(2 * narrow);

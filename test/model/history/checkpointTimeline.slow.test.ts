@@ -90,9 +90,10 @@ describe("a timeline", () => {
     expect(timeline.size.checkpoints).toBeGreaterThan(2);
   });
 
-  it.runIf(isLongSuite)("adds no checkpoints on a second pass under a tight memory limit", () => {
+  it("adds no checkpoints on a second pass under a tight memory limit", () => {
     const inputs = inputsOf(1);
-    const room = createCheckpointedTimeline(inputs, END).size.bytes / 2;
+    // Half the memory of the shorter run would hold only the two checkpoints that are never evicted.
+    const room = createCheckpointedTimeline(inputs, END).size.bytes * caseCount(0.5, 0.75);
     const timeline = new Timeline(inputs, dataset, SPACING, undefined, room);
     travel(timeline, END);
     const way = timeline.replayTo(share(0.375));
@@ -109,7 +110,7 @@ describe("a timeline", () => {
     expect(timeline.size).toEqual(size);
   });
 
-  it.runIf(isLongSuite)("leaves a checkpoint near a far destination, so that steps back from there are short", () => {
+  it("leaves a checkpoint near a far destination, so that steps back from there are short", () => {
     const inputs = inputsOf(1);
     const room = createCheckpointedTimeline(inputs, END).size.bytes / 4;
     const timeline = new Timeline(inputs, dataset, 100, undefined, room);
@@ -144,7 +145,7 @@ describe("a timeline", () => {
     fc.assert(property, { numRuns: caseCount(12, 1) });
   });
 
-  it.runIf(isLongSuite)("continues from a moment in the past to the same end", () => {
+  it("continues from a moment in the past to the same end", () => {
     const inputs = inputsOf(7);
     const timeline = createCheckpointedTimeline(inputs, END);
     const { run } = timeline.replayTo(share(0.525));
@@ -153,7 +154,7 @@ describe("a timeline", () => {
     expect(observableState(way.run)).toEqual(observableState(replay(inputs, dataset, END)));
   });
 
-  it.runIf(isLongSuite)("keeps only the checkpoints before a branch point", () => {
+  it("keeps only the checkpoints before a branch point", () => {
     const inputs = inputsOf(3);
     const timeline = createCheckpointedTimeline(inputs, END);
     const before = timeline.size.checkpoints;

@@ -8,10 +8,11 @@ import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../src/model/cluster/world.ts";
 import { combineObservers } from "../../../src/model/observers/combineObservers.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
-import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { caseCount } from "../../support/cases.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
-const SEEDS = Array.from({ length: caseCount(60, 5) }, (_, slot) => slot + 1);
+const ALL_SEEDS = Array.from({ length: 60 }, (_, slot) => slot + 1);
+const SEEDS = ALL_SEEDS.slice(0, caseCount(60, 5));
 
 /** Virtual milliseconds from the leader's death. */
 interface Outage {
@@ -65,7 +66,7 @@ describe("after the death of a leader", () => {
   );
 
   // 345 kills of a leader of three members of etcd: test/real/results/etcd.md.
-  it.runIf(isLongSuite)("the time to the first write is within 5% of etcd's with the same timings", () => {
+  it("the time to the first write is within 5% of etcd's with the same timings", () => {
     const beside = ["c1", "c2", "c3"].flatMap((client) =>
       ["r1", "r2", "r3"].map((to) => ({ from: client, to, both: true, latency: { constant: "100us" } })),
     );
@@ -78,7 +79,7 @@ describe("after the death of a leader", () => {
       network: { latency: { uniform: ["25ms", "50ms"] }, links: beside },
       workload: { ...colours, clientTimeout: "7s" },
     };
-    const firstWrite = median(SEEDS.map((seed) => outageOf(etcd, seed).firstWrite));
+    const firstWrite = median(ALL_SEEDS.map((seed) => outageOf(etcd, seed).firstWrite));
     expect(firstWrite / 1_557).toBeGreaterThan(0.95);
     expect(firstWrite / 1_557).toBeLessThan(1.05);
   });
