@@ -16,9 +16,10 @@ const port = process.env.REPLICASCOPE_E2E_PORT;
 const address = `http://127.0.0.1:${port}/`;
 
 /**
- * V8's optimizing compiler does not pay off for pages that live only seconds. The long suite and worker tests keep it.
+ * For pages that live only seconds, V8's top-tier compiler does not pay off, and its mid-tier compiler pays off only for
+ * the hottest functions. The long suite and worker tests keep V8's defaults.
  */
-const NO_OPTIMIZER_FLAGS = ["--js-flags=--no-opt"];
+const SHORT_LIVED_PAGE_FLAGS = ["--js-flags=--no-opt --invocation-count-for-maglev=4000"];
 
 const WALKS = "**/randomControls.e2e.ts";
 
@@ -50,7 +51,7 @@ export default defineConfig({
     screenshot: "only-on-failure",
     launchOptions: {
       executablePath: findTestBrowser(),
-      args: [...browserFlags, ...(isLongSuite ? [] : NO_OPTIMIZER_FLAGS)],
+      args: [...browserFlags, ...(isLongSuite ? [] : SHORT_LIVED_PAGE_FLAGS)],
     },
   },
   webServer: {
