@@ -31,7 +31,8 @@ export function createPausedLink(inputs: RunInputs, at: Micros, lesson?: string)
   });
 }
 
-const PAUSED_LINK = createPausedLink(defaultInputs(), FIRST_RUN_START_TIME);
+/** The default run, paused at 5.000 s. */
+export const PAUSED_LINK = createPausedLink(defaultInputs(), FIRST_RUN_START_TIME);
 
 /** Opens the default run, paused at 5.000 s. */
 export async function openPaused(page: Page, address = "./?show=all"): Promise<void> {
@@ -44,12 +45,31 @@ export async function resetToDefaultRun(page: Page): Promise<void> {
   // Make sure that no dialog or field has the keyboard focus.
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await page.evaluate((link) => {
+  await pasteLink(page, PAUSED_LINK);
+  await expectPausedAtStart(page);
+}
+
+export function isBlank(page: Page): boolean {
+  return page.url() === "about:blank";
+}
+
+/** Replaces the run of an open page, and leaves its notice ready to be dismissed. */
+async function pasteLink(page: Page, link: string): Promise<void> {
+  await page.evaluate((fragment) => {
     // Clear the fragment first, because navigating to the same URL does nothing.
     history.replaceState(history.state, "", location.pathname + location.search);
-    location.assign(`#${link}`);
-  }, PAUSED_LINK);
-  await expectPausedAtStart(page);
+    location.assign(`#${fragment}`);
+  }, link);
+  await notice(page, "Opened a shared run").waitFor();
+  // The tooltip of a hovered or focused control could cover the notice.
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => document.querySelector<HTMLElement>(":focus")?.blur());
+}
+
+/** Opens a run's link. A page that shows the app already is not reloaded, and must have no dialog open. */
+export async function openLink(page: Page, link: string): Promise<void> {
+  await (isBlank(page) ? page.goto(`./#${link}`) : pasteLink(page, link));
+  await dismiss(page, "Opened a shared run");
 }
 
 async function expectPausedAtStart(page: Page): Promise<void> {
@@ -68,10 +88,13 @@ function pauseButton(page: Page): Locator {
   return page.getByRole("button", { name: "Pause", exact: true }).last();
 }
 
+function notice(page: Page, words: string): Locator {
+  return page.getByRole("group", { name: "Message" }).filter({ hasText: words });
+}
+
 /** Closes the notice that says `words`. */
 export async function dismiss(page: Page, words: string): Promise<void> {
-  const notice = page.getByRole("group", { name: "Message" }).filter({ hasText: words });
-  await notice.getByRole("button", { name: "Dismiss this message" }).click();
+  await notice(page, words).getByRole("button", { name: "Dismiss this message" }).click();
 }
 
 /** The clock of the run. */

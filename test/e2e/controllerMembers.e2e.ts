@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { compileWithController } from "../support/controllerScenarios.ts";
-import { chooseReplicaAction, createPausedLink, dismiss, headline, replica, seekAndWait } from "./appDriver.ts";
+import { chooseReplicaAction, createPausedLink, headline, openLink, replica, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -11,11 +11,10 @@ const controller = { members: "shared", pingInterval: "1s", failoverAfter: "10s"
 
 async function openCluster(page: Page, parts: object): Promise<void> {
   const { config, commands } = compileWithController({ controller, until: "60s", ...parts });
-  await page.goto(`./#${createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(5))}`);
-  await dismiss(page, "Opened a shared run");
+  await openLink(page, createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(5)));
 }
 
-test("two machines lose the controller's majority with the follower", async ({ page }) => {
+test("two machines lose the controller's majority with the follower", async ({ sharedPage: page }) => {
   await openCluster(page, { cluster: { replicas: 2 } });
   await expect(page.getByRole("img", { name: "r1’s machine: leads the controller" })).toBeVisible();
   await chooseReplicaAction(page, replica(page, "r2"), "Kill");
@@ -26,7 +25,9 @@ test("two machines lose the controller's majority with the follower", async ({ p
   await expectAccessible(page, "a controller without a majority");
 });
 
-test("the shard grid shows the election after the leading member's machine loses power", async ({ page }) => {
+test("the shard grid shows the election after the leading member's machine loses power", async ({
+  sharedPage: page,
+}) => {
   await openCluster(page, { cluster: { replicas: 2 }, shards: { count: 3, machines: 3 } });
   await chooseReplicaAction(
     page,

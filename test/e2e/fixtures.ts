@@ -3,7 +3,7 @@
 
 import { type BrowserContext, test as base, expect, type Page } from "@playwright/test";
 import { NOTICE_DURATION_MS } from "../../src/view/store/uiState.ts";
-import { openPaused, play, resetToDefaultRun } from "./appDriver.ts";
+import { isBlank, openPaused, play, resetToDefaultRun } from "./appDriver.ts";
 
 export { expect };
 
@@ -19,9 +19,11 @@ interface Fixtures {
   readonly watch: ErrorWatcher;
   readonly mishaps: string[];
   /**
-   * A page shared by the tests of one file, because opening it costs more than most tests do. Each test starts with a
-   * new run paused at 5.000 s. Fields, theme and viewport are not reset.
+   * A page shared by the tests of one file, because opening it costs more than most tests do. It is blank for the first
+   * test, and otherwise as the previous test left it.
    */
+  readonly sharedPage: Page;
+  /** The shared page with a new run paused at 5.000 s. Fields, theme and viewport are not reset. */
   readonly still: Page;
   /** That page with its run playing in slow motion. */
   readonly visit: Page;
@@ -86,7 +88,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     },
     { scope: "worker" },
   ],
-  still: async ({ browser, visits, watch }, use, { file }) => {
+  sharedPage: async ({ browser, visits, watch }, use, { file }) => {
     await visits.leaveFor(file);
     const open = visits.of(file);
     const page = open ?? (await (await browser.newContext()).newPage());
@@ -94,9 +96,12 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     if (open === undefined) {
       await prepareBrowserContext(page.context(), false);
       visits.keep(file, page);
-      await openPaused(page);
-    } else await resetToDefaultRun(page);
+    }
     await use(page);
+  },
+  still: async ({ sharedPage }, use) => {
+    await (isBlank(sharedPage) ? openPaused(sharedPage) : resetToDefaultRun(sharedPage));
+    await use(sharedPage);
   },
   visit: async ({ still }, use) => {
     await play(still);

@@ -5,7 +5,7 @@ import { seconds } from "../../src/base/units.ts";
 import { linkFragment } from "../../src/data/link/link.ts";
 import { SLOW_RATE } from "../../src/view/layout/timeline/playbackSpeeds.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { chooseFromMainMenu, createPausedLink, disableFullscreen, dismiss } from "./appDriver.ts";
+import { chooseFromMainMenu, createPausedLink, disableFullscreen, dismiss, isBlank, openLink } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 const DESK = { width: 1280, height: 720 };
@@ -39,6 +39,9 @@ const SETUPS: readonly Setup[] = [
   { ...RAFT, name: "marked", counts: [3, 5], query: "?show=all" },
 ];
 
+/** `test:all` tries only these. */
+const MOST_CROWDED_CASES = ["Raft, 9 replicas, 1280 px", "partitioned, 5 replicas, 390 px"];
+
 async function openWrite(
   page: Page,
   { cluster, faults = [], shards, query = "" }: Setup,
@@ -58,9 +61,11 @@ async function openWrite(
   });
   await disableFullscreen(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`./${query}#${link}`);
+  if (isBlank(page) || new URL(page.url()).search !== query) {
+    await page.goto(`./${query}#${link}`);
+    await dismiss(page, "Opened a shared run");
+  } else await openLink(page, link);
   await expect(page.locator(".copy-label")).toHaveCount(replicas);
-  await dismiss(page, "Opened a shared run");
   await page.getByRole("button", { name: "Write price" }).click();
   await expect(page.locator(".message-label")).toHaveCount(1);
 }
@@ -114,8 +119,9 @@ async function stepForward(page: Page): Promise<void> {
 for (const setup of SETUPS)
   for (const count of setup.counts)
     for (const size of count > 5 || setup.query ? [DESK] : [DESK, PHONE]) {
-      const tag = setup === RAFT || setup.name === "partitioned" ? [] : "@long";
-      test(`a write's labels fit: ${setup.name}, ${count} replicas, ${size.width} px`, { tag }, async ({ page }) => {
+      const name = `${setup.name}, ${count} replicas, ${size.width} px`;
+      const tag = MOST_CROWDED_CASES.includes(name) ? [] : "@long";
+      test(`a write's labels fit: ${name}`, { tag }, async ({ sharedPage: page }) => {
         await page.setViewportSize(size);
         await openWrite(page, setup, count);
         const places = await readPlaces(page);
@@ -129,7 +135,7 @@ for (const setup of SETUPS)
       });
     }
 
-test("a labelled message opens the inspector where it is drawn", async ({ page }) => {
+test("a labelled message opens the inspector where it is drawn", { tag: "@long" }, async ({ page }) => {
   await openWrite(page, RAFT, 3);
   await page.locator(".message-label").click();
   await expect(page.getByRole("heading", { name: "Write request, from c1 to r1" })).toBeVisible();
@@ -147,7 +153,8 @@ for (const count of RAFT.counts)
     await expect.poll(() => page.locator(".stage").evaluate(findOverlaps)).toEqual([]);
   });
 
-test("an exported image has the labels", async ({ page }) => {
+test("an exported image has the labels", async ({ sharedPage: page }) => {
+  await page.setViewportSize(DESK);
   await openWrite(page, RAFT, 3);
   await stepForward(page);
   await chooseFromMainMenu(page, /^Share/);

@@ -5,7 +5,7 @@ import type { Page } from "@playwright/test";
 import { type DecodedPng, decode } from "fast-png";
 import { seconds } from "../../src/base/units.ts";
 import { compileInputs } from "../support/compileInputs.ts";
-import { chooseFromMainMenu, chooseView, createPausedLink, dismiss, resize } from "./appDriver.ts";
+import { chooseFromMainMenu, chooseView, createPausedLink, openLink, resize } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 /** In CSS pixels. Comparing whole tiles ignores antialiasing. */
@@ -17,8 +17,7 @@ const MAX_WRONG_SHARE = 0.08;
 const WRITE = { at: "1s", do: "write", id: "p-001", draft: 1 };
 
 async function openRun(page: Page, scenario: object): Promise<void> {
-  await page.goto(`./#${createPausedLink(compileInputs(scenario), seconds(4))}`);
-  await dismiss(page, "Opened a shared run");
+  await openLink(page, createPausedLink(compileInputs(scenario), seconds(4)));
 }
 
 async function save(page: Page, format: string): Promise<Buffer> {
@@ -101,11 +100,8 @@ const CONFLICT = {
 
 /** Each view comes with a text that it shows once it has loaded. */
 const CASES: readonly (readonly [name: string, scenario: object, views: Readonly<Record<string, string>>])[] = [
-  [
-    "the logs, a history and space-time",
-    RAFT,
-    { Logs: "log index", "History of a product": "writes €", "Space-time diagram": "To scale" },
-  ],
+  ["the logs", RAFT, { Logs: "log index" }],
+  ["a history and space-time", RAFT, { "History of a product": "writes €", "Space-time diagram": "To scale" }],
   [
     "the load, the backups and the map",
     RAFT,
@@ -121,7 +117,7 @@ const CASES: readonly (readonly [name: string, scenario: object, views: Readonly
 ];
 
 for (const [index, [name, scenario, views]] of CASES.entries()) {
-  test(`${name} are saved as they look`, { tag: index === 0 ? [] : "@long" }, async ({ page }) => {
+  test(`${name} are saved as they look`, { tag: index === 0 ? [] : "@long" }, async ({ sharedPage: page }) => {
     await openRun(page, scenario);
     for (const [title, text] of Object.entries(views)) {
       await chooseView(page, title);
@@ -148,7 +144,7 @@ test("a lesson's message diagram is saved as it looks", { tag: "@long" }, async 
   await expectFaithfulImage(page, "r3");
 });
 
-test("the Share dialog has room for its commands, and shows why an export failed", async ({ page }) => {
+test("the Share dialog has room for its commands, and shows why an export failed", async ({ sharedPage: page }) => {
   await openRun(page, RAFT);
   await resize(page, 1366, 768);
   await page.evaluate(() => {

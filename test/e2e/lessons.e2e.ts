@@ -3,7 +3,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { lessonNames } from "../../src/data/lessons/catalog.ts";
 import { SINGLE_ATTEMPT } from "../support/timeouts.ts";
-import { openPaused, replica, resize, skipAhead } from "./appDriver.ts";
+import { openPaused, replica, resize, skipAhead, verdict } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
@@ -322,6 +322,8 @@ test("the lesson on read repair shows the repaired price only after its question
     await expect(words(page)).not.toHaveText(before);
   }
   await expect(replica(page, "r3")).toHaveAccessibleName(/has €289, stale/);
+  await expect(page.getByRole("button", { name: "Menu", exact: true })).toBeVisible();
+  await expect(verdict(page)).toHaveCount(0);
   await lessonPanel(page).getByRole("button", { name: "Just watch" }).click();
   await skipToNextStop(page);
   await expect(replica(page, "r3")).toHaveAccessibleName(/has €245.90/);

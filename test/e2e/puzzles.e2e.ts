@@ -1,7 +1,7 @@
 // Puzzles in the built app: played by keyboard, mouse and touch, then saved, shared and presented.
 import type { Page } from "@playwright/test";
 import { isLongSuite } from "../support/cases.ts";
-import { chooseReplicaAction, replica, skipAhead, waitForAutosave } from "./appDriver.ts";
+import { chooseReplicaAction, replica, skipAhead, verdict, waitForAutosave } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -20,6 +20,8 @@ test("a puzzle is failed, retried and solved by keyboard, and the list remembers
   await page.goto("./?scenario=two-leaders&solved=1");
   await expect(heading(page)).toBeFocused();
   await expect(panel(page)).toContainText("Your friend needed one move.");
+  await expect(page.getByRole("button", { name: "Menu", exact: true })).toBeVisible();
+  await expect(verdict(page)).toHaveCount(0);
   await page.keyboard.press("k");
   await expect(panel(page).getByRole("status").last()).toContainText("You have no moves left. The run is paused.");
   await page.keyboard.press("Enter");

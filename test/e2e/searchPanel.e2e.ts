@@ -8,6 +8,7 @@ import {
   createPausedLink,
   dismiss,
   headline,
+  isBlank,
   openPanel,
   replica,
   replicas,
@@ -26,7 +27,14 @@ const measureStageShare = (page: Page) =>
     .locator(".app-stage > .stage")
     .evaluate((stage) => (stage.clientWidth * stage.clientHeight) / (innerWidth * innerHeight));
 
-test("a stale search moves no replica, clips no name and leaves the stage its share", async ({ page }) => {
+/** The first test leaves this search on the shared page. A test that changes it must come after those that need it. */
+async function showStaleSearch(page: Page): Promise<void> {
+  if (!isBlank(page)) return;
+  await openPartition(page);
+  await searchStaleReplica(page);
+}
+
+test("a stale search moves no replica, clips no name and leaves the stage its share", async ({ sharedPage: page }) => {
   await openPartition(page);
   const readPlaces = () =>
     replicas(page)
@@ -45,10 +53,13 @@ test("a stale search moves no replica, clips no name and leaves the stage its sh
   await expectAccessible(page, "a stale search");
   await resize(page, 390, 844);
   expect(await measureStageShare(page)).toBeGreaterThanOrEqual(0.4);
+  await resize(page, 1366, 768);
 });
 
 for (const count of [3, 5]) {
-  test(`five results, a missing one and their marks fit at 1280x720 with ${count} replicas`, async ({ page }) => {
+  test(`five results, a missing one and their marks fit at 1280x720 with ${count} replicas`, {
+    tag: count === 5 ? [] : "@long",
+  }, async ({ page }) => {
     await page.goto(`./#${createPausedLink(compileStaleJackets({ replicas: count, leader: "r1" }), seconds(3))}`);
     await dismiss(page, "Opened a shared run");
     await resize(page, 1280, 720);
@@ -88,17 +99,15 @@ test("previews leave the run hash alone, and a sent search changes it", async ({
   expect(await runHash(page)).not.toBe(await runHash(otherUserPage));
 });
 
-test("at most 37 controls are visible beside a stale search", async ({ page }) => {
-  await openPartition(page);
-  await searchStaleReplica(page);
+test("at most 37 controls are visible beside a stale search", async ({ sharedPage: page }) => {
+  await showStaleSearch(page);
   const names = (await listVisibleControls(page)).filter(({ isFigure }) => !isFigure).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["Menu", "Send from c2", "Play"]));
   expect(names.length, names.join("\n")).toBeLessThanOrEqual(37);
 });
 
-test("the headline keeps its size, and the field shows a long product name whole", async ({ page }) => {
-  await openPartition(page);
-  await searchStaleReplica(page);
+test("the headline keeps its size, and the field shows a long product name whole", async ({ sharedPage: page }) => {
+  await showStaleSearch(page);
   await expect(headline(page)).toHaveCSS("font-size", "30px");
   await page.getByRole("tab", { name: /^r4/ }).click();
   // The partition is more important than correct results.
@@ -112,7 +121,9 @@ test("the headline keeps its size, and the field shows a long product name whole
   expect(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
-test("a sharded preview shows what dead machines cost, and leaves the run unchanged", async ({ page }) => {
+test("a sharded preview shows what dead machines cost, and leaves the run unchanged", { tag: "@long" }, async ({
+  page,
+}) => {
   const actions = ["m1", "m2", "m3"].map((machine) => ({ at: "1s", do: "crash", machine }));
   await page.goto(`./#${createPausedLink(compileInputs({ shards: { count: 6, machines: 6 }, actions }), seconds(5))}`);
   await dismiss(page, "Opened a shared run");
@@ -126,7 +137,7 @@ test("a sharded preview shows what dead machines cost, and leaves the run unchan
   expect(await runHash(page)).toBe(hash);
 });
 
-test("a search sent from inside a shard goes to all shards", async ({ page }) => {
+test("a search sent from inside a shard goes to all shards", { tag: "@long" }, async ({ page }) => {
   await page.goto(`./#${createPausedLink(compileInputs({ shards: { count: 3, machines: 3 } }), seconds(2))}`);
   await dismiss(page, "Opened a shared run");
   await page.getByRole("button", { name: "Open shard B" }).click();
@@ -164,8 +175,8 @@ test("every page of the search and every section of the settings is accessible",
   await audit("unfolded settings");
 });
 
-test("a phone enlarges the panel over the stage, until the panel closes", async ({ page }) => {
-  await openPartition(page);
+test("a phone enlarges the panel over the stage, until the panel closes", async ({ sharedPage: page }) => {
+  if (isBlank(page)) await openPartition(page);
   await resize(page, 390, 844);
   const panel = await openPanel(page, "Settings");
   await panel.getByRole("button", { name: "Enlarge the panel" }).click();

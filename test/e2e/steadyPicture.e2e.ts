@@ -4,7 +4,9 @@ import {
   chooseReplicaAction,
   headline,
   openCounts,
+  openLink,
   openPaused,
+  PAUSED_LINK,
   partitionNetwork,
   replica,
   resize,
@@ -37,8 +39,17 @@ for (const address of ["./", "./?show=all"]) {
   });
 }
 
-test("writes are at risk until the rollback, and the what-if then asks about a majority", async ({ page }) => {
-  await openPaused(page, "./");
+test("the clock's tooltip stays on the screen when it reappears under the pointer", async ({ sharedPage: page }) => {
+  await openLink(page, PAUSED_LINK);
+  await seekAndWait(page, 6);
+  await page.getByRole("button", { name: "Jump to a time" }).hover();
+  await expect(page.getByRole("tooltip", { name: /^Jump to a time/ })).toBeInViewport({ ratio: 1 });
+});
+
+test("writes are at risk until the rollback, and the what-if then asks about a majority", async ({
+  sharedPage: page,
+}) => {
+  await openLink(page, PAUSED_LINK);
   await page.getByRole("button", { name: /^Async/ }).click();
   await partitionNetwork(page, "Leader and its clients");
   await seekAndWait(page, 9);
@@ -57,11 +68,4 @@ test("writes are at risk until the rollback, and the what-if then asks about a m
   await page.getByRole("button", { name: "Back to the original run" }).click();
   await expect(headline(page)).toContainText("were lost");
   await expect(quorum).toHaveAttribute("aria-valuetext", "2");
-});
-
-test("the clock's tooltip stays on the screen when it reappears under the pointer", async ({ page }) => {
-  await openPaused(page, "./");
-  await seekAndWait(page, 6);
-  await page.getByRole("button", { name: "Jump to a time" }).hover();
-  await expect(page.getByRole("tooltip", { name: /^Jump to a time/ })).toBeInViewport({ ratio: 1 });
 });

@@ -6,8 +6,8 @@ import { compileInputs } from "../support/compileInputs.ts";
 import {
   clusterButton,
   createPausedLink,
-  dismiss,
   openCounts,
+  openLink,
   openPaused,
   openViewMenu,
   replicas,
@@ -42,9 +42,9 @@ function toolbarButton(page: Page, label: string): Locator {
     .first();
 }
 
-async function openLink(page: Page, link: string): Promise<void> {
-  await page.goto(`./#${link}`);
-  await dismiss(page, "Opened a shared run");
+async function openRun(page: Page, link: string, width = 1440, height = 900): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await openLink(page, link);
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
 }
 
@@ -70,10 +70,9 @@ for (const { width, height, tag } of [
   { width: 1024, height: 768, tag: [] },
 ]) {
   test(`the buttons are labelled, and no mode or verdict moves them at ${width}x${height}`, { tag }, async ({
-    page,
+    sharedPage: page,
   }) => {
-    await page.setViewportSize({ width, height });
-    await openLink(page, ASYNC_PARTITION);
+    await openRun(page, ASYNC_PARTITION, width, height);
     for (const label of [...MODES, "5 replicas", "View", "Test my cluster", "Lessons", "Menu"])
       await expect(toolbarButton(page, label)).toBeInViewport({ ratio: 0.99 });
     for (const name of ["Kill the leader", "Partition the network", "Search"])
@@ -102,7 +101,7 @@ for (const { width, height, tag } of [
   });
 }
 
-test("two quick presses of Increase N give five replicas", async ({ page }) => {
+test("two quick presses of Increase N give five replicas", { tag: "@long" }, async ({ page }) => {
   await openPaused(page, "./");
   await clusterButton(page).click();
   await page.getByRole("button", { name: "Increase N" }).dblclick();
@@ -110,9 +109,8 @@ test("two quick presses of Increase N give five replicas", async ({ page }) => {
   await expect(replicas(page)).toHaveCount(5);
 });
 
-test("the cluster menu covers no replica on a laptop", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openLink(page, ASYNC_PARTITION);
+test("the cluster menu covers no replica on a laptop", async ({ sharedPage: page }) => {
+  await openRun(page, ASYNC_PARTITION, 1280, 720);
   await clusterButton(page).click();
   const menu = page.getByRole("dialog", { name: "Cluster" });
   await expect(menu.getByRole("button").last()).toBeInViewport();
@@ -120,16 +118,18 @@ test("the cluster menu covers no replica on a laptop", async ({ page }) => {
   const lefts = await replicas(page).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().left));
   expect(lefts).toHaveLength(5);
   expect(Math.min(...lefts)).toBeGreaterThan(right);
+  await clusterButton(page).click();
+  await expect(menu).toHaveCount(0);
 });
 
-test("the toolbar's popups and the partition panel pass the accessibility audit", async ({ page }) => {
+test("the toolbar's popups and the partition panel pass the accessibility audit", async ({ sharedPage: page }) => {
   const auditAndClose = async (part: Locator, state: string): Promise<void> => {
     await expect(part).toBeVisible();
     await expectAccessible(page, state);
     await page.keyboard.press("Escape");
     await expect(part).toBeHidden();
   };
-  await openLink(page, ASYNC_PARTITION);
+  await openRun(page, ASYNC_PARTITION);
   await seekAndWait(page, 9);
   await toolbarButton(page, "Quorum").click();
   await expect(verdict(page)).toContainText("Quorum:");
@@ -143,8 +143,8 @@ test("the toolbar's popups and the partition panel pass the accessibility audit"
   await auditAndClose(page.getByRole("region", { name: "Partition the network" }), "partition panel");
 });
 
-test("the toolbar fits 320 px with a split verdict", async ({ page }) => {
-  await openLink(page, ASYNC_PARTITION);
+test("the toolbar fits 320 px with a split verdict", async ({ sharedPage: page }) => {
+  await openRun(page, ASYNC_PARTITION);
   await seekAndWait(page, 9);
   await resize(page, 320, 640);
   await expectToolbarFits(page);
@@ -159,10 +159,9 @@ test("the toolbar fits 320 px with a split verdict", async ({ page }) => {
   }
 });
 
-test("the toolbar fits 320 px inside a shard", async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
+test("the toolbar fits 320 px inside a shard", async ({ sharedPage: page }) => {
   const inputs = compileInputs({ cluster: { mode: "leaderless" }, shards: { count: 3, machines: 3 } });
-  await openLink(page, createPausedLink(inputs, seconds(2)));
+  await openRun(page, createPausedLink(inputs, seconds(2)), 320, 640);
   await expectToolbarFits(page);
   await page.getByRole("button", { name: /^Open shard A/ }).click();
   await expect(page.getByRole("banner").getByRole("button", { name: "Shard A" })).toBeVisible();
@@ -174,7 +173,7 @@ for (const [name, query] of [
   ["Lesson", "lesson=who-leads"],
   ["Puzzle", "scenario=one-cut"],
 ] as const) {
-  test(`a ${name.toLowerCase()} shows no verdict`, async ({ page }) => {
+  test(`a ${name.toLowerCase()} shows no verdict`, { tag: "@long" }, async ({ page }) => {
     await page.goto(`./?${query}`);
     await expect(page.getByRole("region", { name, exact: true })).toBeVisible();
     await expect(toolbarButton(page, "Menu")).toBeVisible();

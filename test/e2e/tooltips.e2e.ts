@@ -15,8 +15,7 @@ async function expectEscapeToClose(page: Page, layer: Locator): Promise<void> {
   await expect(layer).toBeHidden();
 }
 
-test("Escape hides a hovered or focused tooltip before it closes the view", async ({ page }) => {
-  await openPaused(page);
+test("Escape hides a hovered or focused tooltip before it closes the view", async ({ still: page }) => {
   await page.keyboard.press("d");
   const button = page.getByRole("button", { name: "Zoom in", exact: true });
   const tooltip = page.getByRole("tooltip", { name: "Zoom in" });
@@ -43,8 +42,7 @@ test("Escape hides a hovered or focused tooltip before it closes the view", asyn
   await expectEscapeToClose(page, button);
 });
 
-test("a counter keeps its tooltip after a click, and a field gets its Escape", async ({ page }) => {
-  await openPaused(page);
+test("a counter keeps its tooltip after a click, and a field gets its Escape", async ({ still: page }) => {
   const counts = await openCounts(page);
   await counts.getByRole("button", { name: /stale results?$/ }).click();
   await expectEscapeToHide(page, page.getByRole("tooltip"), counts);
