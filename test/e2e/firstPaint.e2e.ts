@@ -81,7 +81,7 @@ for (const isFinished of [true, false]) {
   });
 }
 
-test("reports that the controls failed to load, and retries", { tag: "@long" }, async ({ page, mishaps }) => {
+test("reports that the controls failed to load, and retries", async ({ page, mishaps }) => {
   await page.route(script, (route) => route.abort());
   await page.goto("./", { waitUntil: "commit" });
   await expect(page.getByRole("status")).toContainText("The controls could not be loaded.");

@@ -83,7 +83,7 @@ test("the embedding model works over plain HTTP, below a path", async ({ page, b
   mishaps.length = 0;
 });
 
-test("where the browser forbids storage, the page says so once and works", { tag: "@long" }, async ({ page }) => {
+test("where the browser forbids storage, the page says so once and works", async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException("Storage is switched off.", "SecurityError");
