@@ -101,7 +101,10 @@ async function heal(page: Page): Promise<void> {
   await skip(page, 4);
 }
 
-test("the class sees what a slow follower and a partition cost in each mode", async ({ page, otherUserPage }) => {
+test("the class sees what a slow follower and a partition cost in each mode", { tag: "@long" }, async ({
+  page,
+  otherUserPage,
+}) => {
   await disableFullscreen(page);
   await openPaused(page, "./");
   await clusterButton(page).click();

@@ -13,7 +13,7 @@ import {
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("OpenSearch fails over, and the run survives undo, a reload and a link", async ({ page }) => {
+test("OpenSearch fails over, and the run survives undo, a reload and a link", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await clusterButton(page).click();
   await page.getByRole("button", { name: "Describe your cluster…" }).click();

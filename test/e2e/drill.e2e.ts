@@ -25,6 +25,11 @@ const detail = (page: Page): Locator => page.locator(".drill-detail");
 const watch = (page: Page): Locator => detail(page).getByRole("button", { name: "Watch", exact: true });
 const runCard = (page: Page): Locator => page.getByRole("region", { name: "Run from the failover drill" });
 
+async function expectDetailBeside(page: Page, cell: Locator): Promise<void> {
+  const [left, right] = [await cell.boundingBox(), await detail(page).boundingBox()];
+  expect(right?.x).toBeGreaterThanOrEqual((left?.x ?? 0) + (left?.width ?? 0) - 1);
+}
+
 test("a newcomer tests a sharded cluster, watches a zone outage and copies the table, by keyboard", async ({
   page,
   context,
@@ -80,10 +85,11 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(result(page, "Watch the lost write")).toBeVisible();
   const remedy = page.getByRole("region", { name: "The worst result, and what to change" });
   await expect(remedy.getByRole("heading", { name: "Set mode to quorum" })).toBeInViewport();
-  await expectAccessible(page, "a complete table");
+  await expectAccessible(page, "a complete table", { inBothThemes: true });
 
   const isolated = result(page, "The leader is isolated");
   await isolated.click();
+  await expectDetailBeside(page, isolated);
   await watch(page).click();
   await expect(runCard(page)).toBeVisible();
   const cell = columns[0]?.cells.find(({ id }) => id === "leader-isolated");
@@ -162,17 +168,16 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
 });
 
 for (const colorScheme of ["light", "dark"] as const)
-  test(`the keyboard takes a suggestion into a column, in the ${colorScheme} theme`, {
-    tag: colorScheme === "dark" ? [] : "@long",
-  }, async ({ page }) => {
+  test(`the keyboard takes a suggestion into a column, in the ${colorScheme} theme`, { tag: "@long" }, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.emulateMedia({ colorScheme });
     await page.goto(`./#${drillLinkFragment([ASYNC])}`);
     const isolated = table(page).getByRole("button", { name: "The leader is isolated" });
     await isolated.press("Enter");
     await expect(page.getByText(/changes that were tried$/)).toBeVisible();
-    const [left, right] = [await isolated.boundingBox(), await detail(page).boundingBox()];
-    expect(right?.x).toBeGreaterThanOrEqual((left?.x ?? 0) + (left?.width ?? 0) - 1);
+    await expectDetailBeside(page, isolated);
     await expectAccessible(page, "the details beside the table");
     const button = (name: string): Locator => detail(page).getByRole("button", { name }).first();
     for (const control of [
@@ -192,9 +197,9 @@ for (const colorScheme of ["light", "dark"] as const)
   });
 
 for (const shards of [undefined, { count: 2, machines: 3 }])
-  test(`Watch stops at a wrong answer ${shards ? "in a shard" : "of a replica"}`, {
-    tag: shards ? "@long" : [],
-  }, async ({ page }) => {
+  test(`Watch stops at a wrong answer ${shards ? "in a shard" : "of a replica"}`, { tag: "@long" }, async ({
+    page,
+  }) => {
     const cluster = { preset: "weaviate", replicas: 3, leaderless: { antiEntropy: false } } as const;
     await page.goto(`./#${drillLinkFragment([{ name: "Ours", setup: { cluster, ...(shards && { shards }) } }])}`);
     const cell = result(page, "A machine and its disk die");

@@ -70,7 +70,7 @@ test("nine replicas are legible and nothing overlaps, also beside Search and a f
   await expectAccessible(page, "the enlarged screen");
 });
 
-test("a kill takes the headline from a search, and undo and the timeline work", async ({ page }) => {
+test("a kill takes the headline from a search, and undo and the timeline work", { tag: "@long" }, async ({ page }) => {
   await presentNineReplicas(page);
   await page.keyboard.press("/");
   const field = page.getByRole("textbox", { name: "Search products" });
@@ -87,7 +87,7 @@ test("a kill takes the headline from a search, and undo and the timeline work", 
   await expect.poll(() => virtualNow(page)).toBeLessThan(4);
 });
 
-test("failing writes outrank correct results, also after the presentation", async ({ page }) => {
+test("failing writes outrank correct results, also after the presentation", { tag: "@long" }, async ({ page }) => {
   await presentNineReplicas(page, "sync");
   await page.getByRole("button", { name: /^replica r9/ }).click();
   await page.getByRole("menuitem", { name: /^Kill/ }).click();

@@ -60,7 +60,7 @@ test("an asynchronous leader loses an acknowledged write", async ({ page }) => {
   await expect(replica(page, "r1", /.*has €199/)).toBeVisible();
 });
 
-test("a client does not read its own write", async ({ page }) => {
+test("a client does not read its own write", { tag: "@long" }, async ({ page }) => {
   const { click, send } = await startDemo(page);
   await click("Asynchronous", /^link r1 to r3/, page.getByRole("menuitem", { name: "Disconnect r1 → r3" }), "c3");
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
@@ -69,7 +69,7 @@ test("a client does not read its own write", async ({ page }) => {
   await expect(replica(page, "r3", /follower.*term 1.*stale/)).toBeVisible();
 });
 
-test("a read repairs a replica", async ({ page }) => {
+test("a read repairs a replica", { tag: "@long" }, async ({ page }) => {
   const { click, send, story } = await startDemo(page);
   await click("Leaderless", ...["Hinted handoff", "Anti-entropy"].map((name) => page.getByRole("switch", { name })));
   await click(replica(page, "r3"), page.getByRole("menuitem", { name: /^Kill/ }));
@@ -81,7 +81,7 @@ test("a read repairs a replica", async ({ page }) => {
   await expect(replica(page, "r3", /.*has €149/)).toBeVisible();
 });
 
-test("the last write wins", async ({ page }) => {
+test("the last write wins", { tag: "@long" }, async ({ page }) => {
   const { click, send, stepUntil, story, list } = await startDemo(page);
   await click("Leaderless", /^Cluster:/, "Increase N");
   await expect(replicas(page)).toHaveCount(4);

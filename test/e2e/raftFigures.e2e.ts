@@ -36,7 +36,7 @@ async function startLecture(page: Page) {
   return { click, change, order, stepUntil, story };
 }
 
-test("a replica refuses to vote for a shorter log", async ({ page }) => {
+test("a replica refuses to vote for a shorter log", { tag: "@long" }, async ({ page }) => {
   const { click, order, stepUntil, story } = await startLecture(page);
   await click(/^link r1 to r3/, page.getByRole("menuitem", { name: "Disconnect r1 → r3" }), "Write price");
   await expect(story).toContainText(/c1 sends/);

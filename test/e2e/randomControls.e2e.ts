@@ -205,7 +205,7 @@ test.describe("the walk notices", () => {
     await expect.poll(() => mishaps.splice(0)).toEqual(["exception: Broken"]);
   });
 
-  test("an export of a different run", async ({ page }) => {
+  test("an export of a different run", { tag: "@long" }, async ({ page }) => {
     await openPaused(page, "./");
     const { path, hash } = await exportRun(page);
     expectCommandLineHash(path, hash);

@@ -83,7 +83,7 @@ for (const { viewport, hasTouch, colorScheme } of [
   test.describe(`at ${viewport.width}x${viewport.height}`, () => {
     test.use({ viewport, hasTouch, colorScheme });
 
-    test("the boxes of every preset fit", async ({ page }) => {
+    test("the boxes of every preset fit", { tag: hasTouch ? [] : "@long" }, async ({ page }) => {
       await page.goto("./");
       await page.getByRole("button", { name: "Pause", exact: true }).click();
       for (const [at, { name, draft }] of REGION_PRESETS.entries()) {
@@ -102,7 +102,9 @@ for (const { viewport, hasTouch, colorScheme } of [
       }
     });
 
-    test(`a region is killed, isolated and restored by ${hasTouch ? "touch" : "keyboard"}`, async ({ page }) => {
+    test(`a region is killed, isolated and restored by ${hasTouch ? "touch" : "keyboard"}`, {
+      tag: hasTouch ? "@long" : [],
+    }, async ({ page }) => {
       const press = (control: Locator) => (hasTouch ? control.tap() : control.press("Enter"));
       const title = page.getByRole("button", { name: /^Region Virginia/ });
       const choose = async (action: RegExp, result: RegExp): Promise<void> => {

@@ -72,7 +72,9 @@ for (const [name, scenario] of Object.entries({ "one replica group": PRODUCTS, s
     { width: 1280, height: 720 },
     { width: 390, height: 664 },
   ]) {
-    test(`shows a result on the map of ${name}, ${viewport.width} pixels wide`, async ({ page }) => {
+    // `test:all` tries each kind of cluster and each width once.
+    const tag = (scenario === SHARDED) === viewport.width < 600 ? [] : "@long";
+    test(`shows a result on the map of ${name}, ${viewport.width} pixels wide`, { tag }, async ({ page }) => {
       await page.setViewportSize(viewport);
       const panel = await openAndSearch(page, scenario);
       await panel.getByRole("button", { name: RESULT }).click();
@@ -125,7 +127,7 @@ for (const [name, scenario, query, result] of [
   ["a colour", { workload: { dataset: "colours" } }, "#ff6347", /tomato|coral|red/i],
   ["a search across shards", SHARDED, QUERY, RESULT],
 ] as const) {
-  test(`a link and a reload restore ${name}, and send nothing`, async ({ page, otherUserPage }) => {
+  test(`a link and a reload restore ${name}, and send nothing`, { tag: "@long" }, async ({ page, otherUserPage }) => {
     await openAndSearch(page, scenario, query);
     await reloadOnceSaved(page, new RegExp(`"text":"${query}"`));
     await expect(field(page)).toHaveValue(query);

@@ -17,7 +17,9 @@ async function openWeakIndex(page: Page): Promise<void> {
 
 const side = (page: Page, name: string) => page.getByRole("region", { name: `Search on ${name}` });
 
-test("the Search panel leads to two searches side by side, which the keyboard operates", async ({ page }) => {
+test("the Search panel leads to two searches side by side, which the keyboard operates", { tag: "@long" }, async ({
+  page,
+}) => {
   await openWeakIndex(page);
   await search(page, "wireless music");
   await page.getByRole("button", { name: "Compare r1 and r2 side by side" }).press("Enter");

@@ -52,7 +52,7 @@ async function share(page: Page): Promise<Shared> {
   return { address, hash, at };
 }
 
-test("a moment between two simultaneous actions keeps its hash in a link and in a file", async ({
+test("a moment between two simultaneous actions keeps its hash in a link and in a file", { tag: "@long" }, async ({
   still: page,
   otherUserPage,
 }) => {

@@ -29,7 +29,9 @@ async function presentLesson(page: Page, own: Page, name: string): Promise<void>
 
 const nextLesson = (page: Page) => page.getByRole("button", { name: "Next lesson" });
 
-test("a lecture is presented from the catalog, and keeps its timetable after a reload", async ({ page }) => {
+test("a lecture is presented from the catalog, and keeps its timetable after a reload", { tag: "@long" }, async ({
+  page,
+}) => {
   await disableFullscreen(page);
   await openApp(page);
   await page.keyboard.press("l");

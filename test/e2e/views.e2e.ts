@@ -6,7 +6,7 @@ import { seconds } from "../../src/base/units.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
 import { isShardView } from "../../src/view/store/shards/shardSelection.ts";
 import { isPageView, VIEW_NAMES, VIEWS, type ViewName } from "../../src/view/store/views.ts";
-import { caseCount, isLongSuite } from "../support/cases.ts";
+import { isLongSuite } from "../support/cases.ts";
 import { readScenario } from "../support/scenarioText.ts";
 import {
   chooseFromMainMenu,
@@ -41,17 +41,17 @@ const SHARDS = { count: 2, machines: 4, placement: "ring" };
 const WITH_LOG = ["cluster", "logs", "history", "spacetime", "map", "load", "backups", "compare", "drill"];
 const WITH_SHARDS = ["cluster", "logs", "history", "spacetime", "map", "ring", "drill"];
 
-/** `test:all` tries only the views in `everyCommit`. The views that no cluster lists there have files of their own. */
+/** `test:all` tries only the views in `everyCommit`. The other views have tests of their own. */
 const CLUSTERS = [
-  { kind: "Raft", file: {}, views: WITH_LOG, everyCommit: ["cluster", "logs", "compare"] },
+  { kind: "Raft", file: {}, views: WITH_LOG, everyCommit: ["logs", "compare"] },
   { kind: "controller", file: { cluster: { controller: {} } }, views: WITH_LOG, tag: "@long" },
   {
     kind: "leaderless",
     file: { cluster: { mode: "leaderless" } },
     views: ["cluster", "history", "spacetime", "map", "conflicts", "compare", "drill"],
-    everyCommit: ["conflicts"],
+    tag: "@long",
   },
-  { kind: "sharded Raft", file: { shards: SHARDS }, views: WITH_SHARDS, everyCommit: ["spacetime", "ring"] },
+  { kind: "sharded Raft", file: { shards: SHARDS }, views: WITH_SHARDS, tag: "@long" },
   {
     kind: "sharded controller",
     file: { cluster: { controller: {} }, shards: SHARDS },
@@ -170,7 +170,7 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
   }) => {
     await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2" }] });
     const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].picture));
-    for (const [index, name] of shardViews.slice(0, caseCount(shardViews.length, 1)).entries()) {
+    for (const [index, name] of shardViews.entries()) {
       await test.step(name, async () => {
         await chooseView(page, titleOf(name));
         await expectView(page, name);
@@ -222,7 +222,7 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
   });
 }
 
-test("a link and a reload keep the product, and the views below", async ({ page, otherUserPage }) => {
+test("a link and a reload keep the product, and the views below", { tag: "@long" }, async ({ page, otherUserPage }) => {
   await openPaused(page, "./?view=spacetime");
   await expectView(page, "spacetime");
   await viewSwitcher(page).press("Enter");
