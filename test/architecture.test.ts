@@ -293,7 +293,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "drill"],
     packages: ["comlink", "onnxruntime-web", "@huggingface/tokenizers"],
   },
-  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width"] },
+  { path: "cli", layers: ["base", "model", "data", "drill", "host"], packages: ["node:", "string-width", "undici"] },
   // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
   {
     path: "phone/run",

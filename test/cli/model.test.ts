@@ -157,14 +157,16 @@ describe("the options", () => {
     expect(() => readModelOptions([])).toThrow(/^HF_TOKEN: (?!.*secret)/s);
   });
 
-  it.each(["ftp://me:secret@proxy.test", "http://me:secret#1@proxy.test", "http://me:secret%@proxy.test"])(
-    "refuse the proxy %s without printing its password",
-    async (url) => {
-      stubModelFolder();
-      vi.stubEnv("https_proxy", url);
-      await expect(installProxy()).rejects.toThrow(/^https_proxy: (?!.*secret)/s);
-    },
-  );
+  it.each([
+    "ftp://me:secret@proxy.test",
+    "http://me:secret#1@proxy.test",
+    "http://me:secret%E9@proxy.test",
+    "http://me:secret@proxy.test/proxy.pac",
+  ])("refuse the proxy %s without printing its password", async (url) => {
+    stubModelFolder();
+    vi.stubEnv("https_proxy", url);
+    await expect(installProxy()).rejects.toThrow(/^https_proxy: (?!.*secret)/s);
+  });
 });
 
 describe("the command line's loader", () => {
