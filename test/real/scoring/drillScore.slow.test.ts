@@ -20,7 +20,7 @@ import { FITTED_CELLS, KNOWN_MISSES } from "./knownMisses.ts";
 import { predictCell } from "./predictCell.ts";
 import { PREDICTIONS_FOLDER, readPrediction, scorePrediction } from "./prediction.ts";
 import { findStartSeconds } from "./recordedTimes.ts";
-import { listRecordingNames, readRecording } from "./recording.ts";
+import { listRecordingNames, type Recording, readRecording } from "./recording.ts";
 import { listUnwarnedPromises, scoreCell } from "./scoreRecording.ts";
 import { listOutdatedCells, readSimulatedCells } from "./simulatedCells.ts";
 import { summarizeReal } from "./writeFigures.ts";
@@ -32,13 +32,16 @@ const SLOWER_ETCD = { cluster: { preset: "etcd", settings: { "election-timeout":
 const saved = readSimulatedCells();
 const evidence = collectEvidence();
 
-/** `test:all` simulates each database with its defaults, and all recordings of etcd, with one seed. */
-const SIMULATED = listRecordingNames().filter((name) => isLongSuite || /^etcd|-defaults$/.test(name));
+/** `test:all` simulates etcd and each database's defaults in every cell, and the other recordings in one cell each. */
+function chooseCells(recording: Recording, position: number): Recording {
+  if (isLongSuite || /^etcd|-defaults$/.test(recording.name)) return recording;
+  return { ...recording, cells: recording.cells.filter((_, index, all) => index === position % all.length) };
+}
 
 describe("the saved results", () => {
-  it.each(SIMULATED)("are the simulator's for %s", (name) => {
+  it.each(listRecordingNames().map(readRecording).map(chooseCells))("are the simulator's for $name", (recording) => {
     for (const seeds of isLongSuite ? (["firstSeed", "allSeeds"] as const) : (["firstSeed"] as const))
-      expect(listOutdatedCells(saved, readRecording(name), seeds), "Run npm run docs:generate -- scores").toEqual([]);
+      expect(listOutdatedCells(saved, recording, seeds), "Run npm run docs:generate -- scores").toEqual([]);
   });
 
   it("are outdated if the simulator gives another result, and missing for a new cell", () => {
