@@ -10,7 +10,7 @@ import { describeDamage, MODEL_FILES, MODEL_URL_FOLDER, type ModelFile, NO_MODEL
 /** Slightly more than the size of the runtime's WebAssembly file. */
 export const MAX_WASM_BYTES = 15_000_000;
 
-const COMMAND = '"npm run model", or "replicascope model" if you installed Replicascope as a package';
+const COMMAND = '"npm run model", or "npx --no-install replicascope model" if you installed Replicascope as a package';
 const NOT_DOWNLOADED = `The model is not downloaded yet: on the computer that serves this page, run ${COMMAND}.`;
 const NOT_PUBLISHED =
   'This site does not offer the model: its owner can add it with "npx --no-install replicascope model --dir dist/model".';

@@ -34,6 +34,8 @@ export function findShellProblems(page: string): readonly string[] {
   return [
     ...portable.flatMap((command) => checkCommand(command, [COMMENT, ...PORTABILITY_RULES])),
     ...posix.flatMap((command) => checkCommand(command, [COMMENT])),
-    ...(/Linux|macOS/.test(prose) ? [] : posix.map((command) => `${command.trim()}: the page names no system`)),
+    ...(posix.length === 0 || /Linux|macOS/.test(page.split(/```(?:bash|zsh)/)[0] ?? "")
+      ? []
+      : ["The page names no system before its first bash block."]),
   ];
 }

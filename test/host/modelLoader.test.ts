@@ -21,7 +21,7 @@ it.each<[string, RequestListener, string]>([
   [
     "is ours and has no model",
     (_, out) => out.writeHead(204).end(),
-    'run "npm run model", or "replicascope model" if you installed',
+    'run "npm run model", or "npx --no-install replicascope model" if you installed',
   ],
   ["has no such file", (_, out) => out.writeHead(404).end(), "does not offer the model"],
   ["sends the page instead", (_, out) => out.setHeader("Content-Type", "text/html").end("<p>"), "does not offer"],

@@ -95,7 +95,7 @@ export const DRILL_HELP = formatHelpPage({
   ].join("\n\n"),
   groups: [{ heading: "Options", options: DRILL_OPTIONS }],
   example: [
-    `${CALL} --preset opensearch,patroni --find-loss`,
+    `${CALL} --preset "opensearch,patroni" --find-loss`,
     `${CALL} --preset patroni --suggest`,
     `${CALL} --preset patroni --set cluster.replicas=3 --set ttl=40 --set "synchronous_mode=off,on"`,
     `${CALL} --preset qdrant --set "write_consistency_factor=1,2" --set cluster.restartTime=2min`,

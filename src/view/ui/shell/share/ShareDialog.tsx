@@ -57,8 +57,8 @@ function TerminalCommands({ hash }: { readonly hash: string | undefined }) {
       <summary>Terminal commands and run hash</summary>
       <div className="rows note pad-y-2">
         <p>
-          To serve this page on your local network, run <ShellCommand>npm start -- --host</ShellCommand>. It prints the
-          network address.
+          To serve this page on your local network, run{" "}
+          <ShellCommand>npx --no-install vite preview --host</ShellCommand>. It prints the network address.
         </p>
         {getLecturerToken() === undefined ? (
           <p>

@@ -71,7 +71,7 @@ async function openOrDownload(
   services.store
     .getState()
     .notifyToStay(
-      `This cluster is too large for the stage, so its run was downloaded. Run it with: replicascope sim ${name}`,
+      `This cluster is too large for the stage, so its run was downloaded. Run it with: npx --no-install replicascope sim ${name}`,
     );
 }
 
