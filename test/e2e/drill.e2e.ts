@@ -30,10 +30,9 @@ async function expectDetailBeside(page: Page, cell: Locator): Promise<void> {
   expect(right?.x).toBeGreaterThanOrEqual((left?.x ?? 0) + (left?.width ?? 0) - 1);
 }
 
-test("a newcomer tests a sharded cluster, watches a zone outage and copies the table, by keyboard", async ({
-  page,
-  context,
-}) => {
+test("a newcomer tests a sharded cluster, watches a zone outage and copies the table, by keyboard", {
+  tag: "@long",
+}, async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("./");

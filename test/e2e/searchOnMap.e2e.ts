@@ -72,8 +72,8 @@ for (const [name, scenario] of Object.entries({ "one replica group": PRODUCTS, s
     { width: 1280, height: 720 },
     { width: 390, height: 664 },
   ]) {
-    // `test:all` tries each kind of cluster and each width once.
-    const tag = (scenario === SHARDED) === viewport.width < 600 ? [] : "@long";
+    // The test of the search field also checks the labels of one replica group in a wide window.
+    const tag = scenario === SHARDED && viewport.width < 600 ? [] : "@long";
     test(`shows a result on the map of ${name}, ${viewport.width} pixels wide`, { tag }, async ({ page }) => {
       await page.setViewportSize(viewport);
       const panel = await openAndSearch(page, scenario);

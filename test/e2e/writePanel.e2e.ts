@@ -76,7 +76,7 @@ test("a rewritten product ranks differently on a replica with the old vector", {
   await expect(results).not.toContainText("followed");
 });
 
-test("Write opens a shard, and follows new products into their own shards", async ({ page }) => {
+test("Write opens a shard, and follows new products into their own shards", { tag: "@long" }, async ({ page }) => {
   await openPaused(page, "./");
   await page.keyboard.press("c");
   await page.keyboard.press("5");
