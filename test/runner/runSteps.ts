@@ -12,7 +12,7 @@ import { BUILD, type Step, type TestPlan } from "./testPlan.ts";
 
 export interface RunContext {
   readonly root: string;
-  /** Where the test runners write their JSON reports. */
+  /** Where the test runners write their JSON reports, and where the tests share the drill's trials. */
   readonly reportFolder: string;
   readonly printLine: (line: string) => void;
 }
@@ -59,6 +59,7 @@ export async function runSteps({ suite, steps }: TestPlan, context: RunContext):
     const fileReport = join(reportFolder, `${step.name}-files.json`);
     const environment = {
       REPLICASCOPE_FILE_REPORT: fileReport,
+      ...(suite !== "long" && { REPLICASCOPE_TRIAL_FOLDER: reportFolder }),
       ...(usesBuild && { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") }),
     };
     const exit = await npm(step, ["exec", "--", "vitest", "run", ...reporters], environment);

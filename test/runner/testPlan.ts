@@ -61,14 +61,14 @@ function listQuickSteps(): readonly Step[] {
   ];
 }
 
-// Each worker loads and compiles the code again, so steps use few workers. Unit tests occupy half the cores while the
-// other steps run in sequence on the rest, including the end-to-end tests, which mostly wait.
+// The other steps run in sequence beside the unit tests. Those are more than half of the work, so they get a worker
+// for every core, and no core is idle at the end.
 function listShardSteps(suite: "slow" | "full", { flags, isFirst }: TestShard): readonly Step[] {
   return [
     ...(suite === "full" && isFirst ? STATIC_CHECKS : []),
     BUILD,
     vitest("view", suite, [HALF_THE_CORES, ...flags]),
-    vitest("unit", suite, [HALF_THE_CORES, ...flags]),
+    vitest("unit", suite, [ALL_CORES, ...flags]),
     playwright(flags),
     ...(isFirst ? [vitest("browser", suite)] : []),
   ];
