@@ -10,6 +10,8 @@ test("the dots decide whether a read that overlaps a write is explained", async 
   await diagram.getByRole("button", { name: "Write, read or choose a product" }).click();
   const panel = page.getByRole("region", { name: "Write panel" });
   await panel.getByLabel("Product").selectOption("p-082");
+  // The suggested price arrives with the next frame, and would otherwise precede the typed digits.
+  await expect(panel.getByLabel("Price (€)")).toHaveValue("217");
   await panel.getByLabel("Price (€)").fill("299");
   for (const name of ["Write price", "c2", "Read"]) await panel.getByRole("button", { name, exact: true }).click();
   await expect(panel).toContainText("c2 reads");
