@@ -13,9 +13,7 @@ test("the user's own cluster can be backed up", async ({ page }) => {
   await expect(story.getByRole("button", { name: "Delete all tents" })).toBeVisible();
 });
 
-test("a restore costs what it said, and survives undo, redo and a reload", { tag: "@long" }, async ({
-  still: page,
-}) => {
+test("a restore costs what it said, and survives undo, redo and a reload", async ({ still: page }) => {
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("A bad import (backups");
   await expect(page.getByRole("option").first()).toContainText("A bad import");

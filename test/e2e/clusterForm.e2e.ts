@@ -3,9 +3,7 @@ import { clusterButton, openPaused, replicas } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("the form explains an impossible cluster, starts a possible one, and Undo takes it back", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the form explains an impossible cluster, starts a possible one, and Undo takes it back", async ({ page }) => {
   const press = async (...keys: readonly string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key);
   };

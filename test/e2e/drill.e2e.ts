@@ -89,6 +89,7 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   const isolated = result(page, "The leader is isolated");
   await isolated.click();
   await expectDetailBeside(page, isolated);
+  await expectAccessible(page, "a cell's details");
   await watch(page).click();
   await expect(runCard(page)).toBeVisible();
   const cell = columns[0]?.cells.find(({ id }) => id === "leader-isolated");

@@ -12,7 +12,7 @@ async function openFromPalette(page: Page): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a queue timeout ends the overload that a restart does not", { tag: "@long" }, async ({ still: page }) => {
+test("a queue timeout ends the overload that a restart does not", async ({ still: page }) => {
   await openFromPalette(page);
   const story = page.getByRole("region", { name: "What happens" });
   await expect(story.getByRole("button", { name: "Kill r3" })).toBeVisible();

@@ -29,16 +29,24 @@ async function presentLesson(page: Page, own: Page, name: string): Promise<void>
 
 const nextLesson = (page: Page) => page.getByRole("button", { name: "Next lesson" });
 
-test("a lecture is presented from the catalog, and keeps its timetable after a reload", { tag: "@long" }, async ({
-  page,
-}) => {
+/** Returns the lecturer's window. */
+async function presentFromCatalog(page: Page): Promise<Page> {
   await disableFullscreen(page);
   await openApp(page);
   await page.keyboard.press("l");
   await page.getByRole("button", { name: /^Suggested lectures/ }).click();
   await expectAccessible(page, "the suggested lectures");
   await page.getByRole("button", { name: "Present the lecture: Introduction to replication" }).click();
-  const own = await openLecturerWindow(page);
+  return await openLecturerWindow(page);
+}
+
+test("a lecture is presented from the catalog, with its timetable", async ({ page }) => {
+  const own = await presentFromCatalog(page);
+  await expect(own.getByText("of 45:00")).toBeVisible();
+});
+
+test("a lecture keeps its timetable after a reload", { tag: "@long" }, async ({ page }) => {
+  const own = await presentFromCatalog(page);
   await presentLesson(page, own, "one-write");
   await page.reload();
   await nextLesson(page).click();

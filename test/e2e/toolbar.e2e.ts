@@ -101,7 +101,7 @@ for (const { width, height, tag } of [
   });
 }
 
-test("two quick presses of Increase N give five replicas", { tag: "@long" }, async ({ page }) => {
+test("two quick presses of Increase N give five replicas", async ({ page }) => {
   await openPaused(page, "./");
   await clusterButton(page).click();
   await page.getByRole("button", { name: "Increase N" }).dblclick();
@@ -159,7 +159,7 @@ test("the toolbar fits 320 px with a split verdict", async ({ sharedPage: page }
   }
 });
 
-test("the toolbar fits 320 px inside a shard", async ({ sharedPage: page }) => {
+test("the toolbar fits 320 px inside a shard, and switches to another", async ({ sharedPage: page }) => {
   const inputs = compileInputs({ cluster: { mode: "leaderless" }, shards: { count: 3, machines: 3 } });
   await openRun(page, createPausedLink(inputs, seconds(2)), 320, 640);
   await expectToolbarFits(page);
@@ -167,6 +167,9 @@ test("the toolbar fits 320 px inside a shard", async ({ sharedPage: page }) => {
   await expect(page.getByRole("banner").getByRole("button", { name: "Shard A" })).toBeVisible();
   await expect(verdict(page)).toBeVisible();
   await expectToolbarFits(page);
+  await page.getByRole("banner").getByRole("button", { name: "Shard A" }).click();
+  await page.getByRole("menuitemradio", { name: /^Shard B/ }).click();
+  await expect(page.getByRole("banner").getByRole("button", { name: "Shard B" })).toBeVisible();
 });
 
 for (const [name, query] of [

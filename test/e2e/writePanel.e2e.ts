@@ -58,7 +58,7 @@ test("a followed write survives a link and a reload, and following leaves the ru
   await expect(receipt(page, "€149")).toBeVisible();
 });
 
-test("a rewritten product ranks differently on a replica with the old vector", { tag: "@long" }, async ({ page }) => {
+test("a rewritten product ranks differently on a replica with the old vector", async ({ page }) => {
   await openPaused(page, "./");
   await chooseReplicaAction(page, replica(page, "r3"), "Isolate");
   await press(page, "Write", "Rewrite text");
@@ -76,7 +76,7 @@ test("a rewritten product ranks differently on a replica with the old vector", {
   await expect(results).not.toContainText("followed");
 });
 
-test("Write opens a shard, and follows new products into their own shards", { tag: "@long" }, async ({ page }) => {
+test("Write opens a shard, and follows new products into their own shards", async ({ page }) => {
   await openPaused(page, "./");
   await page.keyboard.press("c");
   await page.keyboard.press("5");
