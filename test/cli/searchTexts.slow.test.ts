@@ -6,6 +6,7 @@ import { readSearchOptions } from "../../src/cli/searchOptions.ts";
 import { saveWithVectors } from "../../src/data/importing/savedVectors.ts";
 import { lexicalEmbedder } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
+import { isLongSuite } from "../support/cases.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
 import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 import { createTextFolder, hideModel } from "./textHelpers.ts";
@@ -61,7 +62,9 @@ async function expectFound(args: string, embedder: string, ids: readonly string[
 }
 
 async function expectRefusal(args: string, message: RegExp): Promise<void> {
-  expect(await searchInProcess(args)).toEqual({ code: 2, err: expect.stringMatching(message) });
+  const err = expect.stringMatching(message);
+  if (isLongSuite) expect(await search(args)).toEqual({ code: 2, out: "", err });
+  else expect(await searchInProcess(args)).toEqual({ code: 2, err });
 }
 
 describe("search without the model", () => {
