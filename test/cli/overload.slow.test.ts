@@ -12,7 +12,7 @@ import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
 import { DiagramRecorder } from "../../src/model/history/diagramRecorder.ts";
 import { Replay } from "../../src/model/history/replay.ts";
 import type { LoadHistory } from "../../src/model/protocol/overload/overload.ts";
-import { caseCount } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { compileInputs, compileRun } from "../support/compileInputs.ts";
 import { randomOverloadScenario } from "../support/outageScenarios.ts";
 
@@ -115,7 +115,7 @@ describe("a capacity of 300 searches a second", () => {
     expect(finalRate(load, "answered")).toBe(0);
   });
 
-  it("recovers without retries, or at a lower load", () => {
+  it.runIf(isLongSuite)("recovers without retries, or at a lower load", () => {
     expectNear(recoveredAt(record(published({ retries: 0 }), 150)) - 15, 125, 3);
     expectNear(recoveredAt(record(published({ searchesPerSecond: 100 }), 40)) - 15, 16, 2);
   });

@@ -5,6 +5,7 @@ import { present } from "../../src/base/assert.ts";
 import { describeTrial } from "../../src/drill/drillText.ts";
 import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { runSequenceTrial } from "../../src/drill/sequenceTrial.ts";
+import { caseCount } from "../support/cases.ts";
 import { planSetups } from "../support/drills.ts";
 import { runCell } from "./fairFiguresHelpers.ts";
 
@@ -109,10 +110,13 @@ describe("the restart time", () => {
     );
   });
 
-  it.each([undefined, { count: 2, machines: 2 }])("can be minutes, with the shards %j", (shards) => {
-    const { text } = runCell("rolling-restart", { cluster: { ...strict, restartTime: "2min" }, shards });
-    expect(text).toMatch(/^12\d s; Writes stop for a whole restart \(120 s each\)$/);
-  });
+  it.each([undefined, { count: 2, machines: 2 }].slice(0, caseCount(2, 1)))(
+    "can be minutes, with the shards %j",
+    (shards) => {
+      const { text } = runCell("rolling-restart", { cluster: { ...strict, restartTime: "2min" }, shards });
+      expect(text).toMatch(/^12\d s; Writes stop for a whole restart \(120 s each\)$/);
+    },
+  );
 
   it.each(["leader-crash", "disk-loss", "zone-outage", "follower-then-leader"] as const)("prolongs %s", (id) => {
     const cell = runCell(id, {

@@ -12,8 +12,9 @@ import type { ClusterSetup } from "../../src/drill/drillTypes.ts";
 import { runColumn } from "../../src/drill/runDrill.ts";
 import { runStallTrial } from "../../src/drill/stallTrial.ts";
 import { findResult, isBadCell } from "../../src/drill/suggestions/compareCells.ts";
-import { findSuggestions } from "../../src/drill/suggestions/findSuggestions.ts";
+import { findSuggestions, tryChange } from "../../src/drill/suggestions/findSuggestions.ts";
 import { listChanges } from "../../src/drill/suggestions/listChanges.ts";
+import { listGains } from "../../src/drill/suggestions/rankSuggestions.ts";
 import {
   describeGain,
   describeNoSuggestion,
@@ -166,8 +167,12 @@ describe("the gain and the price", () => {
   });
 
   it("do not count an earlier fault as a gain", async () => {
-    const { search } = await suggest({ cluster: { preset: "patroni", replicas: 1 } }, "disk-loss");
-    expect(search.tried).toContainEqual({ title: "Lower loop_wait to 5", verdict: "noGain" });
+    const column = plan({ cluster: { preset: "patroni", replicas: 1 } });
+    const change = present(
+      listChanges(column).find(({ title }) => title === "Lower loop_wait to 5"),
+      "the change",
+    );
+    expect(listGains(await tryChange(column, change, "disk-loss", 1, inlineRunner), "disk-loss")).toEqual([]);
   });
 
   it("never say that a change is free", async () => {

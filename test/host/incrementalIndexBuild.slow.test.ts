@@ -12,7 +12,7 @@ import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { advanceIndex } from "../../src/model/replica/searchIndex.ts";
 import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { dropOtherGraphs } from "../../src/model/vector/hnswCache.ts";
-import { caseCount } from "../support/cases.ts";
+import { caseCount, isLongSuite } from "../support/cases.ts";
 import { clusteredData } from "../support/clusteredVectors.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
@@ -132,7 +132,7 @@ describe("replicas without an index", () => {
   });
 
   it("stop building on a switch to exact search, and still replay identically", async () => {
-    for (const playing of [false, true]) {
+    for (const playing of isLongSuite ? [false, true] : [false]) {
       const { session, host } = await opened(playing);
       // The build may finish quickly, so use the first frame that shows progress.
       let { indexing } = await session.pull();

@@ -81,7 +81,7 @@ describe.each(Object.entries(CLUSTERS))("with %s", (_, cluster) => {
             expect(countListed(await reader.read(inputs, run, { shard }))).toEqual(readCounters(one));
       },
     );
-    await fc.assert(property, { numRuns: caseCount(40, 2), seed: 1 });
+    await fc.assert(property, { numRuns: caseCount(40, 1), seed: 1 });
   });
 });
 

@@ -164,7 +164,7 @@ describe.each([
         fc.pre(checkScenario(file).ok);
         expect(play(file).verdicts.filter(({ brokenPromise }) => brokenPromise)).toEqual([]);
       }),
-      { numRuns: caseCount(600, 15) },
+      { numRuns: caseCount(600, 6) },
     );
   });
 });

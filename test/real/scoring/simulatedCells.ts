@@ -11,7 +11,7 @@ import { simulateCell } from "./scoreRecording.ts";
 export const SIMULATED_CELLS_FILE = new URL("simulatedCells.json", import.meta.url);
 
 interface SimulatedCell {
-  /** A digest of the result with one seed, which shows a change of the simulator at a fifth of the cost. */
+  /** A digest of the result with one seed and the first run's times, which shows a change of the simulator cheaply. */
   readonly firstSeed: string;
   readonly allSeeds: CellPrediction;
 }
@@ -24,7 +24,7 @@ function identify(recording: Recording, cell: RecordedCell): string {
 
 function digestFirstSeed(recording: Recording, cell: RecordedCell): string {
   return createHash("sha256")
-    .update(JSON.stringify(simulateCell(recording, cell, 1)))
+    .update(JSON.stringify(simulateCell(recording, { ...cell, runs: cell.runs.slice(0, 1) }, 1)))
     .digest("hex")
     .slice(0, 12);
 }

@@ -1,10 +1,12 @@
 // Every scenario error is one line that names the option's path and value.
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { seconds } from "../../../../src/base/units.ts";
 import { MAX_DIMENSION } from "../../../../src/data/readers/vectorTable.ts";
 import { latestCommandTime } from "../../../../src/data/scenarios/exportScenario.ts";
 import { encodeVectorBase64 } from "../../../../src/data/scenarios/parsing/valueCodecs.ts";
 import { loadWordTable } from "../../../../src/data/wordVectors/wordTable.ts";
+import { isLongSuite } from "../../../support/cases.ts";
 import { readScenario } from "../../../support/scenarioText.ts";
 
 // Semantic embeddings need the word table.
@@ -371,7 +373,7 @@ describe("very large scenarios", () => {
     expect(readScenario(text, { until: seconds(3_600) })).toMatchObject({ ok: false });
   });
 
-  it("reads a long list and reports its first invalid entry", () => {
+  it.runIf(isLongSuite)("reads a long list and reports its first invalid entry", () => {
     const actions = Array(130_000).fill({ at: "2s", do: "heal" });
     expect(problemWith({ actions, until: "1s" })).toBe("nothing");
     expect(latestCommandTime(Array(130_000).fill({ at: seconds(2) }), seconds(1))).toBe(seconds(2));

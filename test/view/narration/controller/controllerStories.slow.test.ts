@@ -64,7 +64,7 @@ describe("stories with a controller", () => {
     },
   );
 
-  it.each(Array.from({ length: caseCount(150, 2) }, (_, index) => index + 1))(
+  it.each(Array.from({ length: caseCount(150, 1) }, (_, index) => index + 1))(
     "are true under combined faults, with seed %i",
     (seed) => {
       const pick = createPicker(seed, 30);
@@ -83,7 +83,7 @@ describe("stories with a controller", () => {
     },
   );
 
-  it.each(Array.from({ length: caseCount(150, 2) }, (_, index) => index + 1))(
+  it.each(Array.from({ length: caseCount(150, 1) }, (_, index) => index + 1))(
     "are true with members, promotion and sticky clients, with seed %i",
     (seed) => {
       const pick = createPicker(seed, 31);

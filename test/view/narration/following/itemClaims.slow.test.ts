@@ -23,13 +23,13 @@ const CLUSTERS = {
   shards: { cluster: { mode: "async" }, shards: { count: 2, machines: 5 } },
 };
 
-/** Outside the long suite, these few seeds reach the widest range of captions for their cost. */
+/** Outside the long suite, each cluster runs seeds that reach many captions for their cost. */
 const CHOSEN_SEEDS: Readonly<Record<string, readonly number[]>> = {
   async: [501],
   quorum: [609],
-  sync: [400, 401],
-  controller: [1_000, 1_001, 1_003],
-  leaderless: [1_000, 1_001],
+  sync: [401],
+  controller: [1_001],
+  leaderless: [1_000],
   "read repair": [1_100],
   siblings: [800, 801],
   shards: [609],

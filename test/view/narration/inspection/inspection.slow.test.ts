@@ -1,4 +1,5 @@
 // The inspector's text for the messages and replicas of real runs, compared with the frames and with what happens next.
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { nameOf } from "../../../../src/base/ids.ts";
@@ -18,6 +19,7 @@ import {
 } from "../../../../src/view/narration/inspection/messageText.ts";
 import { describeReplica } from "../../../../src/view/narration/inspection/replicaText.ts";
 import { identifyMessage } from "../../../../src/view/store/inspection/inspectorPanel.ts";
+import { isLongSuite } from "../../../support/cases.ts";
 import { compileInputs } from "../../../support/compileInputs.ts";
 import { aFlight, aFrame, r1, r2, r3 } from "../../../support/frameBuilders.ts";
 import { InlineHost } from "../../../support/inlineHost.ts";
@@ -94,10 +96,14 @@ async function expectTrueReplicas(session: HostedSession, { replicas }: Frame): 
 describe("the inspector", () => {
   it("describes every kind of message with true values, and changes no hash", async () => {
     const kinds = new Set<string>();
+    const inspected: string[] = [];
     for (const scenario of SCENARIOS) {
       const { session, messages } = await openRun(scenario);
       const before = await session.ask("hashNow");
       const samples = new Map(messages.map((one) => [`${one.content.kind} ${one.shape} ${!one.lost}`, one]));
+      // Only the long suite inspects a message that an earlier scenario had too.
+      for (const key of isLongSuite ? [] : inspected) samples.delete(key);
+      inspected.push(...samples.keys());
       for (const message of [...samples.values()].sort((a, b) => a.sentAt - b.sentAt)) {
         await session.seek(micros(message.sentAt + 1));
         const [frame, text] = [await session.pull(), await readText(session, message)];

@@ -131,7 +131,7 @@ const READS: readonly SeededNarrationScenario[] = [
   [reembedding, 5],
 ];
 
-const LONG_READS = READS.map(([reading, ...seeds]): SeededNarrationScenario => [reading, ...new Set([...seeds, 4])]);
+const LONG_READS = [...READS, ...READS.map(([reading]): SeededNarrationScenario => [{ ...reading, isLate: true }, 4])];
 
 describe("a leaderless cluster under random faults", () => {
   it("every story is true, every button is valid, and every situation is covered", () => {

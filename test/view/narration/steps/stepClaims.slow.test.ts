@@ -12,17 +12,8 @@ import { createPicker, type Pick } from "../../../support/seededPicker.ts";
 import { createStepOracle } from "../../../support/stepClaims.ts";
 import { startStepWalk } from "../../../support/stepWalk.ts";
 
-const STEPS = 200;
-/** Outside the long suite, these walks end early, because their later captions also occur in the other walks. */
-const SHORT_WALKS: Readonly<Record<string, number>> = {
-  async: 80,
-  "an opened shard": 120,
-  "an overview": 60,
-  "a leaderless overview": 90,
-};
-/** Outside the long suite, these walks are reversed to their start, and the others only for their last steps. */
-const FULLY_REVERSED = ["pre-vote", "an overview"];
-const REVERSED_STEPS = 20;
+const STEPS = caseCount(200, 90);
+const REVERSED_STEPS = caseCount(STEPS, 20);
 const shards = { count: 2, machines: 5 };
 const CLUSTERS = {
   async: { cluster: { mode: "async" } },
@@ -68,8 +59,6 @@ function summarizePicture(
 
 describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => {
   const seeds = Array.from({ length: caseCount(6, 1) }, (_, at) => 100 * name.length + at);
-  const steps = caseCount(STEPS, SHORT_WALKS[name] ?? STEPS);
-  const reversed = caseCount(steps, FULLY_REVERSED.includes(name) ? steps : REVERSED_STEPS);
   it.each(seeds)("changes the picture, tells the truth, and can be reversed (seed %i)", async (seed) => {
     const pick = createPicker(seed);
     const [replicas, isOverview] = [pick(3, 3, 5), name.endsWith("overview")];
@@ -106,7 +95,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
     const oracle = createStepOracle((await walk.session.inputs()).inputs);
     const [hashes, problems] = [[] as string[], new Set<string>()];
     const describePlace = () => `${walk.frame.virtualNow} ${walk.frame.runHash} ${walk.story?.sentence}`;
-    while (hashes.length < steps) {
+    while (hashes.length < STEPS) {
       const before = walk.frame;
       hashes.push(describePlace());
       expect(await walk.step()).toBe(true);
@@ -120,7 +109,7 @@ describe.each(Object.entries(CLUSTERS))("stepping with %s", (name, scenario) => 
       for (const problem of found) problems.add(`${problem} <${caption}>`);
     }
     expect([...problems]).toEqual([]);
-    for (const hash of hashes.slice(-reversed).reverse()) {
+    for (const hash of hashes.slice(-REVERSED_STEPS).reverse()) {
       await walk.step("back");
       expect(describePlace()).toBe(hash);
     }
