@@ -1,6 +1,7 @@
 /** Makes `fetch` honour the proxy variables, which Node.js ignores by default. */
 import { InputError } from "../exit.ts";
 
+/** The library throws for a URL with a path, or with an escape that `decodeURIComponent` rejects. */
 function isProxyUrl(url: string): boolean {
   try {
     return /^(https?|socks5):\/\/([^/?#]*@)?[^/?#@]+\/?$/i.test(url) && URL.canParse(url) && !!decodeURIComponent(url);
