@@ -335,7 +335,7 @@ const sizeDebts: readonly string[] = [
   // An iframe can have any shape, so the text goes where there is more space.
   "shell/embed/embed.css",
   // These depend on the width of their container, which changes with the open panels.
-  "views/cluster/shards/shards.css",
+  "views/cluster/shards/shardActivity.css",
   "teaching/presenter/present.css",
 ].map(inUi);
 

@@ -13,6 +13,8 @@ import "./sidePanelGrid.css";
 import "../views/cluster/stage/stage.css";
 import "../views/cluster/stage/figures.css";
 import "../views/cluster/stage/nodes.css";
+import "../views/cluster/stage/labels.css";
+import "../views/cluster/stage/clients.css";
 import "../views/cluster/stage/legend.css";
 import "../views/cluster/storyPanel/steps.css";
 import "./firstPicture.css";

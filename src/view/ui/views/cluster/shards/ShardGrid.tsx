@@ -9,6 +9,10 @@ import { summarizeController } from "../../../../store/shards/shardedController.
 import { selectUserSearch } from "../../../../store/shards/shownSearch.ts";
 import { ControllerRow } from "./ControllerRow.tsx";
 import "./shards.css";
+import "./shardRows.css";
+import "./shardActivity.css";
+import "./shardFooter.css";
+import "./shardsCompact.css";
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import {

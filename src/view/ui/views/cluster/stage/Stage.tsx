@@ -10,6 +10,8 @@ import { isPreviewShown } from "../../../../store/search/searchPanel.ts";
 import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
+import "./labels.css";
+import "./clients.css";
 import "./peers.css";
 import "./controller.css";
 import "./tags.css";
