@@ -6,7 +6,8 @@ import type { RequiredMatches } from "./requiredMatches.ts";
 const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/files/imageExport/embeddedFont.ts"];
 
 /** The modules that run the embedding model. Their other imports are small, and stay in the shared chunks. */
-const MODEL_RUNTIME_MODULES = /[\\/](onnxruntime-web|@huggingface|host[\\/](modelRuntime|miniLm)\.ts)([\\/]|$)/;
+const MODEL_RUNTIME_MODULES =
+  /[\\/](onnxruntime-web|@huggingface|host[\\/]texts[\\/](modelRuntime|miniLm)\.ts)([\\/]|$)/;
 
 /** The built files that a browser must download only when the user asks for the model. */
 export const MODEL_RUNTIME_FILES = /^assets\/(modelRuntime-.*\.js|ort-wasm.*\.wasm)$/;

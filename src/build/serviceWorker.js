@@ -20,7 +20,7 @@ const NETWORK_TIMEOUT_MS = /^(localhost|127\..*|\[::1\])$/.test(location.hostnam
 const addressOf = (file) => new URL(file, registration.scope).href;
 const addresses = FILES.map(addressOf);
 
-/** host/modelCache.ts creates this cache when the model is first used. From then on, updates bring their runtime. */
+/** host/texts/modelCache.ts creates this cache when the model is first used. From then on, updates bring their runtime. */
 async function updateModelRuntime() {
   const name = `replicascope-model ${registration.scope}`;
   if (!(await caches.has(name))) return;

@@ -15,7 +15,7 @@ const FILE_NAME = "replicascope.html";
 const REPLACEMENTS = {
   "src/data/readers/parquet.ts": "src/data/readers/notInFile.ts",
   "src/data/readers/arrow.ts": "src/data/readers/notInFile.ts",
-  "src/host/modelLoader.ts": "src/host/modelNotInFile.ts",
+  "src/host/texts/modelLoader.ts": "src/host/texts/modelNotInFile.ts",
 };
 
 const NEW_WORKER = /new Worker\(new URL\("([^"]+)", import\.meta\.url\), \{ type: "module", name(?:: ([^}]+?))? \}\)/g;

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
-import { MODEL_FILES, type ModelFile } from "../host/modelFiles.ts";
+import { MODEL_FILES, type ModelFile } from "../host/texts/modelFiles.ts";
 import type { EmbedderName } from "../model/protocol/dataset.ts";
 import { InputError } from "./exit.ts";
 import { formatInvocation } from "./help.ts";
@@ -41,6 +41,6 @@ function findWasmPath(): string {
 export async function loadEmbedder(name: EmbedderName): Promise<TextEmbedder> {
   if (name === "lexical") return lexicalEmbedder;
   const [model, tokenizer] = [readModelFile(MODEL_FILES.model), readModelFile(MODEL_FILES.tokenizer)];
-  const { createMiniLm } = await import("../host/miniLm.ts");
+  const { createMiniLm } = await import("../host/texts/miniLm.ts");
   return createMiniLm({ model, tokenizer, wasm: readFileSync(findWasmPath()) });
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { MODEL_FILES, MODEL_REPOSITORY, type ModelFile } from "../host/modelFiles.ts";
+import { MODEL_FILES, MODEL_REPOSITORY, type ModelFile } from "../host/texts/modelFiles.ts";
 import { InputError, reportProblem, runCommand, warn } from "./exit.ts";
 import { downloadModelFile, HubUnavailableError, type Retry, writeWholeFile } from "./model/downloadModel.ts";
 import { findDamage, findDefaultModelFolder, findModelFolder } from "./model/modelFolder.ts";

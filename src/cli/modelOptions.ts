@@ -1,6 +1,6 @@
 /** Reads the command line and the environment of `npm run model`. */
 import { resolve } from "node:path";
-import { MODEL_REPOSITORY } from "../host/modelFiles.ts";
+import { MODEL_REPOSITORY } from "../host/texts/modelFiles.ts";
 import { InputError } from "./exit.ts";
 import { invalidFlagError } from "./flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "./help.ts";

@@ -3,8 +3,8 @@ import { expose, transfer } from "comlink";
 import type { DataFileOptions, ImportResult } from "../data/importing/fileReading.ts";
 import { readImportFile } from "../data/importing/importFile.ts";
 import type { EmbeddingApi } from "../data/texts/embeddingService.ts";
-import { createEmbeddingApi } from "./embeddingApi.ts";
-import { findModelProblem, loadMiniLm } from "./modelLoader.ts";
+import { createEmbeddingApi } from "./texts/embeddingApi.ts";
+import { findModelProblem, loadMiniLm } from "./texts/modelLoader.ts";
 
 /** Some browsers cannot allocate a larger ArrayBuffer. */
 const MAX_FILE_BYTES = 2_000_000_000;

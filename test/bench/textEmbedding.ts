@@ -12,7 +12,7 @@ import { findModelFolder } from "../../src/cli/model/modelFolder.ts";
 import { readImportFile } from "../../src/data/importing/importFile.ts";
 import type { TextEmbedder, TextEmbedding } from "../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../src/data/texts/textFile.ts";
-import { MODEL_FILES } from "../../src/host/modelFiles.ts";
+import { MODEL_FILES } from "../../src/host/texts/modelFiles.ts";
 import { MODEL_SKIP_REASON } from "../support/realModel.ts";
 import { type BenchmarkResult, calibrate, median } from "./measure.ts";
 

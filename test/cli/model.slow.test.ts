@@ -8,7 +8,7 @@ import { describe, expect, it } from "vitest";
 import { loadEmbedder } from "../../src/cli/embedders.ts";
 import { findModelFolder } from "../../src/cli/model/modelFolder.ts";
 import { digestOfBytes } from "../../src/data/datasets/digests.ts";
-import { MODEL_FILES, MODEL_REVISION } from "../../src/host/modelFiles.ts";
+import { MODEL_FILES, MODEL_REVISION } from "../../src/host/texts/modelFiles.ts";
 import { createScratchFolder } from "../runner/scratchFolder.ts";
 import type { CliResult } from "../support/commandLine.ts";
 import { listenForTest } from "../support/modelFixtures.ts";

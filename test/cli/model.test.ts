@@ -16,7 +16,7 @@ import { installProxy } from "../../src/cli/model/proxy.ts";
 import { findRetrySeconds } from "../../src/cli/model/retryDelay.ts";
 import { readModelOptions } from "../../src/cli/modelOptions.ts";
 import { createPageServer } from "../../src/cli/pageServer.ts";
-import { MODEL_FILES, MODEL_REVISION, type ModelFile } from "../../src/host/modelFiles.ts";
+import { MODEL_FILES, MODEL_REVISION, type ModelFile } from "../../src/host/texts/modelFiles.ts";
 import { listenForTest, stubModelFolder } from "../support/modelFixtures.ts";
 
 describe("the download of a file", () => {

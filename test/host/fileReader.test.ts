@@ -2,10 +2,10 @@
 import { expose } from "comlink";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { MODEL_START_ERROR_NAME } from "../../src/data/texts/embeddingService.ts";
-import { createEmbeddingApi, trackProgress } from "../../src/host/embeddingApi.ts";
 import { createEmbeddingService, createFileReader, MODEL_IDLE_TIMEOUT_MS } from "../../src/host/fileReaderClient.ts";
 import { createFileReaderApi, type FileReaderApi } from "../../src/host/fileReaderService.ts";
 import { NO_TIMEOUT, RpcConnection } from "../../src/host/rpcConnection.ts";
+import { createEmbeddingApi, trackProgress } from "../../src/host/texts/embeddingApi.ts";
 import { standInModel } from "../support/sampleTexts.ts";
 import { sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 

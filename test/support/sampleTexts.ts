@@ -1,7 +1,7 @@
 /** A small FAQ, and an embedding service that needs neither a worker nor the real model. */
 import type { EmbeddingService } from "../../src/data/texts/embeddingService.ts";
 import { EMBEDDERS, lexicalEmbedder, type TextEmbedder } from "../../src/data/texts/textEmbedder.ts";
-import { createEmbeddingApi } from "../../src/host/embeddingApi.ts";
+import { createEmbeddingApi } from "../../src/host/texts/embeddingApi.ts";
 
 export const FAQ_CSV = `id,question,answer
 refund,What is the refund policy?,We refund any purchase within 30 days.

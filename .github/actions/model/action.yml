@@ -21,7 +21,7 @@ runs:
       uses: actions/cache/restore@v5
       with:
         path: ~/.cache/replicascope
-        key: model-${{ hashFiles('src/host/modelFiles.ts', 'src/cli/model/modelLicense.ts') }}
+        key: model-${{ hashFiles('src/host/texts/modelFiles.ts', 'src/cli/model/modelLicense.ts') }}
     - id: download
       if: inputs.download == 'true'
       shell: bash

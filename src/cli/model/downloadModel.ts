@@ -2,8 +2,8 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorMessage } from "../../base/formatText.ts";
-import { type Download, type DownloadOptions, downloadBytes } from "../../host/boundedDownload.ts";
-import { MODEL_REPOSITORY, MODEL_REVISION, type ModelFile } from "../../host/modelFiles.ts";
+import { type Download, type DownloadOptions, downloadBytes } from "../../host/texts/boundedDownload.ts";
+import { MODEL_REPOSITORY, MODEL_REVISION, type ModelFile } from "../../host/texts/modelFiles.ts";
 import { InputError } from "../exit.ts";
 import { findDamage } from "./modelFolder.ts";
 import { findRetrySeconds, MAX_RETRIES, MAX_WAIT_SECONDS } from "./retryDelay.ts";

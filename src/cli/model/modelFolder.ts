@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import { describeDamage, MODEL_REPOSITORY, type ModelFile } from "../../host/modelFiles.ts";
+import { describeDamage, MODEL_REPOSITORY, type ModelFile } from "../../host/texts/modelFiles.ts";
 
 function findUserCache(): string {
   const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;

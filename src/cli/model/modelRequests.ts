@@ -3,7 +3,7 @@ import { createReadStream, type Stats, statSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
-import { MODEL_FILES, MODEL_URL_FOLDER, NO_MODEL_STATUS } from "../../host/modelFiles.ts";
+import { MODEL_FILES, MODEL_URL_FOLDER, NO_MODEL_STATUS } from "../../host/texts/modelFiles.ts";
 import { findModelFolder } from "./modelFolder.ts";
 import { MODEL_LICENSE_FILE } from "./modelLicense.ts";
 

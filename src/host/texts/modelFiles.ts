@@ -1,5 +1,5 @@
 /** The files of all-MiniLM-L6-v2. They are pinned, because other weights would give other vectors and run hashes. */
-import type { HashText } from "../base/hash.ts";
+import type { HashText } from "../../base/hash.ts";
 
 export const MODEL_REPOSITORY = "Xenova/all-MiniLM-L6-v2";
 export const MODEL_REVISION = "751bff37182d3f1213fa05d7196b954e230abad9";

@@ -3,9 +3,9 @@
 import { statSync } from "node:fs";
 import type { RequestListener } from "node:http";
 import { expect, it, vi } from "vitest";
-import { MODEL_FILES } from "../../src/host/modelFiles.ts";
-import { findModelProblem, loadMiniLm, MAX_WASM_BYTES } from "../../src/host/modelLoader.ts";
-import { listenForTest } from "../support/modelFixtures.ts";
+import { MODEL_FILES } from "../../../src/host/texts/modelFiles.ts";
+import { findModelProblem, loadMiniLm, MAX_WASM_BYTES } from "../../../src/host/texts/modelLoader.ts";
+import { listenForTest } from "../../support/modelFixtures.ts";
 
 it("looks for the model beside the page, without downloading it", async () => {
   const requests: string[] = [];

@@ -1,8 +1,8 @@
 /** Loads all-MiniLM-L6-v2 in a worker, from the folder of the page and from nowhere else. */
-import { errorMessage } from "../base/formatText.ts";
-import { digestOfBytes } from "../data/datasets/digests.ts";
-import { MODEL_START_ERROR_NAME } from "../data/texts/embeddingService.ts";
-import type { TextEmbedder } from "../data/texts/textEmbedder.ts";
+import { errorMessage } from "../../base/formatText.ts";
+import { digestOfBytes } from "../../data/datasets/digests.ts";
+import { MODEL_START_ERROR_NAME } from "../../data/texts/embeddingService.ts";
+import type { TextEmbedder } from "../../data/texts/textEmbedder.ts";
 import { downloadBytes, MAX_STALL_MS } from "./boundedDownload.ts";
 import { findKeptFile, keepFiles, type LoadedFile } from "./modelCache.ts";
 import { describeDamage, MODEL_FILES, MODEL_URL_FOLDER, type ModelFile, NO_MODEL_STATUS } from "./modelFiles.ts";

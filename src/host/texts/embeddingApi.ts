@@ -1,10 +1,10 @@
 /** Embeds texts inside the file reader's worker, and loads the model when it is first needed. */
 
-import { saveWithVectors } from "../data/importing/savedVectors.ts";
-import type { EmbeddingApi, OnEmbeddingProgress } from "../data/texts/embeddingService.ts";
-import { recognizeVectors } from "../data/texts/recognition.ts";
-import { lexicalEmbedder, type TextEmbedder } from "../data/texts/textEmbedder.ts";
-import { embedTextFile } from "../data/texts/textFile.ts";
+import { saveWithVectors } from "../../data/importing/savedVectors.ts";
+import type { EmbeddingApi, OnEmbeddingProgress } from "../../data/texts/embeddingService.ts";
+import { recognizeVectors } from "../../data/texts/recognition.ts";
+import { lexicalEmbedder, type TextEmbedder } from "../../data/texts/textEmbedder.ts";
+import { embedTextFile } from "../../data/texts/textFile.ts";
 
 const PROGRESS_INTERVAL_MS = 200;
 

@@ -1,8 +1,8 @@
 /** Runs all-MiniLM-L6-v2, in a worker or in Node. The caller supplies the files, so nothing here uses the network. */
 import { Tokenizer } from "@huggingface/tokenizers";
 import { env, InferenceSession, Tensor } from "onnxruntime-web/wasm";
-import { tryNormalize } from "../data/embeddings/embedding.ts";
-import { EMBEDDERS, type TextEmbedder, type TextEmbedding } from "../data/texts/textEmbedder.ts";
+import { tryNormalize } from "../../data/embeddings/embedding.ts";
+import { EMBEDDERS, type TextEmbedder, type TextEmbedding } from "../../data/texts/textEmbedder.ts";
 
 /** Where sentence-transformers cuts a text for this model. The tokenizer's own files name other limits. */
 const MAX_TOKENS = 256;
