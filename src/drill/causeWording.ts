@@ -7,7 +7,8 @@ import { electsLeader, hasLeader } from "../model/protocol/config/clusterTraits.
 import type { ClusterConfig, RunConfig } from "../model/protocol/config/config.ts";
 import { replicasToAcknowledge, waitsForW } from "../model/protocol/config/effectiveConfig.ts";
 import { leaderTimeoutOf } from "../model/protocol/controller/controllerMembers.ts";
-import { countGuaranteedCopies, mayDegrade, mayDropFollowers } from "../model/protocol/replication/quorumRules.ts";
+import { mayDegrade, mayDropFollowers } from "../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../model/protocol/replication/quorumSizes.ts";
 import type { LossKind, PhaseKind } from "../model/protocol/requests/causes.ts";
 import type { Failure } from "./failureTable.ts";
 

@@ -5,13 +5,8 @@ import { toSeconds } from "../base/units.ts";
 import { workloadRates } from "../data/scenarios/config/defaults.ts";
 import type { WorkloadFile } from "../data/scenarios/schema.ts";
 import { zonesAsRegions } from "../data/scenarios/shards/shardsSchema.ts";
-import {
-  DEFAULT_WORKLOAD,
-  memberCount,
-  type Region,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../model/protocol/config/config.ts";
+import { memberCount, type Region, type RunConfig, type WorkloadConfig } from "../model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../model/protocol/config/defaults.ts";
 import { LIMITS } from "../model/protocol/config/limits.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
 import type { ClusterSetup } from "./drillTypes.ts";

@@ -4,7 +4,7 @@ import { hasLeader } from "../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../model/protocol/config/config.ts";
 import { restartTimeOf } from "../model/protocol/config/effectiveConfig.ts";
 import { electionTimeOf } from "../model/protocol/controller/controllerMembers.ts";
-import { countRequiredReplicas } from "../model/protocol/replication/quorumRules.ts";
+import { countRequiredReplicas } from "../model/protocol/replication/quorumSizes.ts";
 import { formatRange } from "./cellResult.ts";
 import { chooseAbsenceWithinLag, chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
 import type { CellResult } from "./drillTypes.ts";

@@ -1,6 +1,7 @@
 /** The run that the page opens with. It is the same every time, so that a lecturer can rehearse it. */
 import { type Micros, seconds } from "../base/units.ts";
-import { FIRST_SEED, firstPageRun, MODEL_VERSION } from "../model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../model/protocol/config/config.ts";
+import { FIRST_SEED, firstPageRun } from "../model/protocol/config/defaults.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
 
 /** By this time a leader has been elected and the clients are writing and searching. */

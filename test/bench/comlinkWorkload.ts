@@ -1,7 +1,8 @@
 /** The run used by the Comlink benchmark: five replicas with the default network and workload. */
 import { majorityOf } from "../../src/base/ids.ts";
 import { type Micros, seconds } from "../../src/base/units.ts";
-import { defaultRun, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 
 export interface Throughput {
   /** Counts message deliveries and timers. */

@@ -7,12 +7,8 @@ import { createRun } from "../../src/model/history/replay.ts";
 import { combineObservers } from "../../src/model/observers/combineObservers.ts";
 import { MINIMAL_MONITORING } from "../../src/model/observers/monitor.ts";
 import { RecallProbe } from "../../src/model/observers/search/recallStatistics.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
 
 const RUNS = 5;

@@ -16,7 +16,8 @@ import { DiagramQueries } from "../../src/host/diagramQueries.ts";
 import { systemClock } from "../../src/host/realClock.ts";
 import { createRun } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { DEFAULT_WORKLOAD, defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
 

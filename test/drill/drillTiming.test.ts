@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { chooseFaultLength } from "../../src/drill/drillTiming.ts";
-import { DEFAULT_CLUSTER, defaultRun } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 
 const WAIT = seconds(42);

@@ -4,7 +4,8 @@ import { replicaIds } from "../../src/base/ids.ts";
 import type { Database } from "../../src/data/databases/databaseEntry.ts";
 import { type EquivalentSetting, listSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { formatMarkdownTable as formatTable } from "../../src/data/formats/markdown.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, ReadPolicy } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 
 const ids = replicaIds(5);

@@ -7,7 +7,7 @@ import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import { PortHost, type WorkerPort, type WorkerProvider } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { FIRST_SEED } from "../../src/model/protocol/config/config.ts";
+import { FIRST_SEED } from "../../src/model/protocol/config/defaults.ts";
 import type { ReplicaWork, WorkOutcome } from "../../src/model/protocol/replication/replicaWork.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { ChannelProvider, type MessageInterceptor } from "./channelProvider.ts";

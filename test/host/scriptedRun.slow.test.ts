@@ -10,7 +10,8 @@ import { markAllScripted } from "../../src/data/scenarios/actions/scriptedComman
 import { loadBuiltInScenario } from "../../src/data/scenarios/loadBuiltIn.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { runToScenarioText } from "../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { caseCount } from "../support/cases.ts";

@@ -9,8 +9,9 @@ import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts"
 import type { ControllableSession } from "../../src/host/sessionTypes.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
+import type { Frame } from "../../src/model/protocol/frame.ts";
 import { INITIAL_HOLDINGS_CURSOR, REPLICA_ITEM_STATES } from "../../src/model/protocol/replication/replicaContents.ts";
+import type { ReplicaFrame } from "../../src/model/protocol/replication/replicaFrame.ts";
 import { totalEvents } from "../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../support/cases.ts";
 import { computeReferenceHashes, type HashAt, type ReferenceRun, referenceRuns } from "./referenceRuns.ts";

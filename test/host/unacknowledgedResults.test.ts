@@ -5,7 +5,8 @@ import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { HostedSession } from "../../src/host/session.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { buildSearchTable, isAnswerWrong, summarizeSearchFaults } from "../../src/view/store/search/searchTable.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 

@@ -2,13 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { millis, toMillis } from "../../src/base/units.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  defaultRun,
-  type LinkOverride,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, LinkOverride, RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { suggestTimings, timingWarnings } from "../../src/model/protocol/config/timeouts.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { regionRoundTrips, replicationDelays, roundTrip } from "../../src/model/protocol/network/roundTrips.ts";

@@ -10,12 +10,8 @@ import type { DefaultsEra } from "../../src/data/scenarios/config/legacyDefaults
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../src/model/history/replay.ts";
-import {
-  type ClusterConfig,
-  defaultRun,
-  MODEL_VERSION,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+import { type ClusterConfig, MODEL_VERSION, type WorkloadConfig } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { isLongSuite } from "../support/cases.ts";
 import { type CheckedRunOptions, checkedRunConfig } from "../support/checkedRuns.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";

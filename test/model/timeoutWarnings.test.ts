@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { millis } from "../../src/base/units.ts";
-import { defaultRun } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { timingWarnings } from "../../src/model/protocol/config/timeouts.ts";
 
 const usual = defaultRun(1);

@@ -15,7 +15,8 @@ import {
 } from "../../src/base/rng.ts";
 import { after, type Micros, millis, ZERO } from "../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK, type LinkQuality, type ReplicationMode } from "../../src/model/protocol/config/config.ts";
+import type { LinkQuality, ReplicationMode } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
 
 export interface ChaosOptions {
   readonly replicaCount: number;

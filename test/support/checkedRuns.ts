@@ -2,16 +2,13 @@
 import { replicaId } from "../../src/base/ids.ts";
 import type { Micros } from "../../src/base/units.ts";
 import type { Command, SelectorCommand } from "../../src/model/protocol/commands.ts";
+import type { ClusterConfig, Rules, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
 import {
-  type ClusterConfig,
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
-  type Rules,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+} from "../../src/model/protocol/config/defaults.ts";
 import { HistoryCheckedRun } from "./historyCheckedRun.ts";
 
 export interface ScheduledTestCommand {

@@ -8,13 +8,13 @@ import { after, type Micros, millis, seconds } from "../../src/base/units.ts";
 import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
 import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
 import {
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
+} from "../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import { chaosCommands } from "./chaos.ts";
 import { tinyDataset } from "./tinyDataset.ts";

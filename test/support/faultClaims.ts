@@ -5,7 +5,8 @@ import { type Address, isClient, nameOf, type ReplicaId } from "../../src/base/i
 import { nextBelow, nextChance, type RngState } from "../../src/base/rng.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK, qualityBetween } from "../../src/model/protocol/config/config.ts";
+import { qualityBetween } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
 import { localClock } from "../../src/model/replica/state.ts";

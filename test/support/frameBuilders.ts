@@ -13,24 +13,12 @@ import {
   term,
 } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, NEVER, seconds, ZERO } from "../../src/base/units.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
-import type {
-  ClientFrame,
-  Counters,
-  DisconnectedLink,
-  Frame,
-  Leadership,
-  LogCell,
-  MessageFrame,
-  OperationFrame,
-  ReplicaFrame,
-} from "../../src/model/protocol/frame.ts";
+import type { RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../src/model/protocol/config/defaults.ts";
+import type { Counters, DisconnectedLink, Frame, Leadership, MessageFrame } from "../../src/model/protocol/frame.ts";
+import type { LogCell, ReplicaFrame } from "../../src/model/protocol/replication/replicaFrame.ts";
 import { type FollowerStatus, HEALTHY, type ReplicaStatus } from "../../src/model/protocol/replication/step.ts";
+import type { ClientFrame, OperationFrame } from "../../src/model/protocol/requests/clientFrame.ts";
 import type { RequestStatus, RequestsFrame } from "../../src/model/protocol/requests/requests.ts";
 
 /** The number of log entries shown for each replica. */

@@ -1,7 +1,8 @@
 /** Frame fixtures and builders for leaderless clusters. */
 import { logIndex, type ReplicaId, replicaIds, term } from "../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../src/base/units.ts";
-import type { Frame, ItemStatus, LeaderlessFrame, ReplicaFrame, WrittenItem } from "../../src/model/protocol/frame.ts";
+import type { Frame, WrittenItem } from "../../src/model/protocol/frame.ts";
+import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../src/model/protocol/replication/replicaFrame.ts";
 import {
   aClient,
   aConfig,

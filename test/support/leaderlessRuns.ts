@@ -7,7 +7,8 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { convergenceBound } from "../../src/model/observers/leaderless/leaderlessVerdicts.ts";
 import { attachMonitor, type MonitorOptions, type RunMonitor } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { type ClusterConfig, defaultRun, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, RunConfig } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../src/model/protocol/guarantees/verdict.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../src/model/protocol/leaderless/leaderless.ts";
 

@@ -4,7 +4,8 @@ import { micros } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/datasets/dataset.ts";
 import { embedQuery } from "../../src/data/datasets/embedQuery.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 
 /** Twenty actions over three minutes: faults, settings changes, a write and a search. */

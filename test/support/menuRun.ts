@@ -8,12 +8,8 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import type { Problem } from "../../src/model/cluster/valueChecks.ts";
 import type { UserCommand } from "../../src/model/protocol/commands.ts";
 import { hasLeader } from "../../src/model/protocol/config/clusterTraits.ts";
-import {
-  type ClusterConfig,
-  defaultRun,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { CommandOutcome } from "../../src/model/protocol/session.ts";
 import type { ShardsConfig } from "../../src/model/protocol/shards/shards.ts";

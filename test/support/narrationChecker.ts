@@ -12,12 +12,8 @@ import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { remainingReplicas } from "../../src/model/cluster/membership.ts";
 import { buildFrame } from "../../src/model/observers/buildFrame.ts";
 import type { Command, UserCommand } from "../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type LinkQuality,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
+import type { LinkQuality, RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { partsOfRequest } from "../../src/model/protocol/replication/log.ts";
 import { type Story, type StoryButton, selectStory } from "../../src/view/narration/selectStory.ts";

@@ -3,7 +3,8 @@ import { clientId, type ReplicaId, replicaId, replicaIds } from "../../src/base/
 import { millis } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
-import { type ClusterConfig, DEFAULT_RULES, defaultRun } from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import type { ClientEvent } from "../../src/model/protocol/events/events.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless/leaderless.ts";
 import { tinyDataset } from "./tinyDataset.ts";

@@ -3,12 +3,8 @@ import { present } from "../../src/base/assert.ts";
 import { type Address, logIndex, type ReplicaId, replicaId, term } from "../../src/base/ids.ts";
 import { rngStream, Stream } from "../../src/base/rng.ts";
 import { type Micros, ZERO } from "../../src/base/units.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_RULES,
-  type Rules,
-} from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, Rules } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_RULES } from "../../src/model/protocol/config/defaults.ts";
 import type { ReplicaEvent } from "../../src/model/protocol/events/events.ts";
 import type { Item, Operation } from "../../src/model/protocol/item.ts";
 import type { AppendEntries, AppendReply, ClientAnswer, Message } from "../../src/model/protocol/network/messages.ts";

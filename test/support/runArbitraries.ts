@@ -11,12 +11,8 @@ import {
   RULE_NAMES,
 } from "../../src/data/scenarios/parsing/modelNames.ts";
 import type { Command, RandomFault, SelectorCommand, WriteDraft } from "../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_RULES,
-  type LinkQuality,
-  MODEL_VERSION,
-  type RunConfig,
-} from "../../src/model/protocol/config/config.ts";
+import { type LinkQuality, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../src/model/protocol/config/defaults.ts";
 import { isSetting, partsOf } from "../../src/model/protocol/config/settingParts.ts";
 import type { UntargetedCommand } from "../../src/model/protocol/faults/faultTable.ts";
 import type { LatencyModel } from "../../src/model/protocol/network/latency.ts";

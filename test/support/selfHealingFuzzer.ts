@@ -9,7 +9,7 @@ import { liveLeader } from "../../src/model/cluster/world.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../src/model/observers/writes/lostWrites.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import type { MachineZone } from "../../src/model/protocol/shards/shards.ts";
 import type { ShardedConfig } from "../../src/model/shards/lazyFactory.ts";

@@ -5,14 +5,8 @@ import type { Micros } from "../../src/base/units.ts";
 import { after, seconds } from "../../src/base/units.ts";
 import { attachMonitor, PAGE_MONITORING } from "../../src/model/observers/monitor.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../src/model/protocol/config/defaults.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../src/model/protocol/controller/controller.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";

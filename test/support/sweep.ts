@@ -4,17 +4,19 @@ import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/u
 import type { CheckedVerdict } from "../../src/model/checkers/checker.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
+import type {
+  ClusterConfig,
+  ReplicationMode,
+  Rules,
+  RunConfig,
+  WorkloadConfig,
+} from "../../src/model/protocol/config/config.ts";
 import {
-  type ClusterConfig,
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
-  type ReplicationMode,
-  type Rules,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+} from "../../src/model/protocol/config/defaults.ts";
 import { lastLogIndex, logEnd } from "../../src/model/replica/log.ts";
 import { chaosCommands } from "./chaos.ts";
 import { replicasWithLog } from "./raftReplicas.ts";

@@ -8,16 +8,13 @@ import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/u
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { countWriteOutcomes } from "../../src/model/observers/requests/requestFigures.ts";
 import { receiptFrame } from "../../src/model/observers/writes/writeReceipts.ts";
+import type { ClusterConfig, Rules, RunConfig, WorkloadConfig } from "../../src/model/protocol/config/config.ts";
 import {
-  type ClusterConfig,
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
-  type Rules,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../src/model/protocol/config/config.ts";
+} from "../../src/model/protocol/config/defaults.ts";
 import type { ClientEvent, ReplicaEvent } from "../../src/model/protocol/events/events.ts";
 import type { LatencyModel } from "../../src/model/protocol/network/latency.ts";
 import type { Receipt } from "../../src/model/protocol/requests/receipt.ts";

@@ -1,7 +1,8 @@
 /** Lets an experiment place its clients close to the replicas. */
 import { clientIds, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { DEFAULT_NETWORK, type LinkOverride } from "../../model/protocol/config/config.ts";
+import type { LinkOverride } from "../../model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../model/protocol/config/defaults.ts";
 
 /** Gives every link between a client and a replica the constant latency `oneWay`, in both directions. */
 export function createClientLinks(clients: number, replicas: number, oneWay: Micros): readonly LinkOverride[] {

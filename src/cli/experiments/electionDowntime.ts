@@ -10,15 +10,11 @@ import { liveLeader } from "../../model/cluster/world.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
 import { quantilesOf } from "../../model/observers/quantiles.ts";
 import { createKillCommand } from "../../model/protocol/commands.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type RunConfig,
-} from "../../model/protocol/config/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
 import type { LatencyModel } from "../../model/protocol/network/latency.ts";
-import { countVotesToElect, defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect, defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import { parseChoiceFlag, parseDurationFlag, parseIntegerFlag, parseRangeFlag } from "../flags.ts";
 import { createClientLinks } from "./clientLinks.ts";
 import { collectMetric, type Experiment, meanOrZero, type ResultTable, type Trial } from "./experiment.ts";

@@ -10,13 +10,8 @@ import { datasetByName } from "../../data/datasets/dataset.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../../model/observers/monitor.ts";
 import { countWriteOutcomes } from "../../model/observers/requests/requestFigures.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type ReplicationMode,
-  type RunConfig,
-} from "../../model/protocol/config/config.ts";
+import type { ReplicationMode, RunConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import { parseIntegerFlag } from "../flags.ts";
 import { createClientLinks } from "./clientLinks.ts";
 import { collectMetric, type Experiment, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";

@@ -5,15 +5,8 @@ import { datasetByName } from "../../data/datasets/dataset.ts";
 import { InlineRun } from "../../model/cluster/inlineRun.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
 import { RunLatencies } from "../../model/observers/requests/latencies.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type LinkOverride,
-  type LinkQuality,
-  type ReplicationMode,
-  type RunConfig,
-} from "../../model/protocol/config/config.ts";
+import type { LinkOverride, LinkQuality, ReplicationMode, RunConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import { collectMetric, type Experiment, meanOrZero, type Trial } from "./experiment.ts";
 
 type Distance = "near" | "far";

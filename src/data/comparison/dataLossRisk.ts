@@ -3,7 +3,8 @@
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import type { ComparedSettings } from "../../model/protocol/comparison.ts";
 import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
-import { type ClusterConfig, DEFAULT_NETWORK } from "../../model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../model/protocol/config/defaults.ts";
 import { forcesHandover, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
 import { mayDropAllFollowers } from "../../model/protocol/replication/quorumRules.ts";
 

@@ -3,13 +3,8 @@ import { replicaId } from "../../base/ids.ts";
 import { millis, seconds } from "../../base/units.ts";
 import { type FaultKind, noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../model/checkers/ruleViolations.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_RULES,
-  type ReadPolicy,
-} from "../../model/protocol/config/config.ts";
+import type { ClusterConfig, ReadPolicy } from "../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_RULES } from "../../model/protocol/config/defaults.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../model/protocol/controller/controller.ts";
 import {
   CHECKED_GUARANTEES,

@@ -6,7 +6,7 @@ import {
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/config/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import type { Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
 import {
   explainRefusal,

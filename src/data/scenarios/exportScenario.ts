@@ -4,16 +4,9 @@ import { createHash, feedInteger, type HashText, hashText } from "../../base/has
 import { later, type Micros, ZERO } from "../../base/units.ts";
 import { feedCanonical, feedTimed } from "../../model/cluster/hashInput.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type NetworkConfig,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../model/protocol/config/config.ts";
-import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig, WorkloadConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { parseDuration, serializeDuration } from "../formats/duration.ts";
 import { commandsToActions } from "./actions/commandsToActions.ts";

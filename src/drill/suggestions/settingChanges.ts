@@ -16,7 +16,7 @@ import { hasLeader } from "../../model/protocol/config/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
 import { allowsUncleanElection, leaderlessConfigOf } from "../../model/protocol/config/effectiveConfig.ts";
 import type { ControllerConfig } from "../../model/protocol/controller/controller.ts";
-import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import { shortenOptionPath } from "../setupChanges.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 

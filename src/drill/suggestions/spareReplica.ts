@@ -2,7 +2,7 @@
 
 import { mayLoseWrites } from "../../data/comparison/dataLossRisk.ts";
 import type { RunConfig } from "../../model/protocol/config/config.ts";
-import { countGuaranteedCopies } from "../../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../model/protocol/replication/quorumSizes.ts";
 import type { ClusterSetup } from "../drillTypes.ts";
 import { configWithoutVectors } from "../setupChanges.ts";
 import { applyChange } from "./applyChange.ts";

@@ -7,7 +7,7 @@ import { after, type Micros, micros, seconds } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { leaderlessConfigOf, usesRegionalQuorums } from "../protocol/config/effectiveConfig.ts";
 import type { VerdictName } from "../protocol/guarantees/verdict.ts";
-import { findSmallestQuorum } from "../protocol/replication/quorumRules.ts";
+import { findSmallestQuorum } from "../protocol/replication/quorumSizes.ts";
 
 /** Why past faults have withdrawn guarantees, by kind of fault; empty if there was no such fault. */
 type LeaderlessWithdrawals = Readonly<Record<"storage" | "clocks" | "absence" | "blindness", string>>;

@@ -6,7 +6,7 @@
 
 import type { ReplicaId, Term } from "../../base/ids.ts";
 import { after, between, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
-import { DEFAULT_WORKLOAD } from "../protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../protocol/config/defaults.ts";
 import { onlyLeaderAnswers } from "../protocol/config/effectiveConfig.ts";
 import { knownVoters } from "./replicaBackoff.ts";
 import type { ClientOperation, ClientRequest, ClientState } from "./state.ts";

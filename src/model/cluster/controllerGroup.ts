@@ -33,7 +33,8 @@ import {
 } from "../protocol/controller/controllerMembers.ts";
 import type { CommandSource } from "../protocol/events/events.ts";
 import { FAULTS, isControllerCommand } from "../protocol/faults/faultTable.ts";
-import { countVotesToElect, type Threshold } from "../protocol/replication/quorumRules.ts";
+import type { Threshold } from "../protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../protocol/replication/quorumSizes.ts";
 
 interface Vacancy {
   readonly since: Micros;

@@ -8,7 +8,8 @@ import { type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config/config.ts";
 import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/config/effectiveConfig.ts";
 import type { Remedy } from "../protocol/leaderless/leaderlessChronicle.ts";
-import { findQuorumRegion, findSmallestQuorum } from "../protocol/replication/quorumRules.ts";
+import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
+import { findSmallestQuorum } from "../protocol/replication/quorumSizes.ts";
 import type { ExplanationStep } from "./explainSilence.ts";
 
 /** The replicas that count towards the quorums of the coordinator `by`. */

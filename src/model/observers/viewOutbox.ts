@@ -7,7 +7,7 @@ import { type Micros, millis, ZERO } from "../../base/units.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import { reportObserverEvent } from "../cluster/reportEvents.ts";
 import type { ClusterEvent, ObserverEvent } from "../protocol/events/events.ts";
-import type { LagSample, RecallSample, WriteSample } from "../protocol/frame.ts";
+import type { LagSample, RecallSample, WriteSample } from "../protocol/samples.ts";
 
 /** Maximum number of facts that wait for a view, and of samples of each kind. */
 export const OUTBOX_LIMIT = 5_000;

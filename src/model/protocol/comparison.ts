@@ -10,7 +10,7 @@ import { hasController } from "./config/clusterTraits.ts";
 import type { ClusterConfig, ReplicationMode } from "./config/config.ts";
 import type { UntargetedCommand } from "./faults/faultTable.ts";
 import type { Frame } from "./frame.ts";
-import { defaultQuorumSize } from "./replication/quorumRules.ts";
+import { defaultQuorumSize } from "./replication/quorumSizes.ts";
 import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
 

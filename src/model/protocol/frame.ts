@@ -15,10 +15,12 @@ import type { MetadataFrame } from "./leaderless/metadata.ts";
 import type { Members, Membership, OperatorRequest } from "./membership/membership.ts";
 import type { MessageSummary } from "./network/messageSummary.ts";
 import type { MessageShape } from "./network/messages.ts";
-import type { RequestId } from "./replication/log.ts";
+import type { ReplicaFrame } from "./replication/replicaFrame.ts";
 import type { ReplicaStatus } from "./replication/step.ts";
+import type { ClientFrame } from "./requests/clientFrame.ts";
 import type { Receipt, UserSearch } from "./requests/receipt.ts";
 import type { RequestsFrame } from "./requests/requests.ts";
+import type { LagSample, RecallSample, WriteSample } from "./samples.ts";
 import type { IndexProgress } from "./search/indexReports.ts";
 import type { MissingReplica, QuorumHealth, Rebuild, RebuildEvent } from "./shards/healing.ts";
 import type {
@@ -35,82 +37,6 @@ import type {
 import type { StepOutcome } from "./steps/steps.ts";
 import type { ModeCounts } from "./writes/modeCounts.ts";
 
-/** One square in the picture of a replica's log. It stands for one log index. */
-export interface LogCell {
-  /** The term of the replica's entry at this log index; 0 without an entry. */
-  readonly term: Term;
-  /** True for an acknowledged write that the leader with the highest term does not have. */
-  readonly doomed: boolean;
-  /** Number of voters that the entry names, if it is a configuration. */
-  readonly voters?: number;
-}
-
-/** Consecutive log entries with the same term. Both ends are included. */
-export interface TermRange {
-  readonly term: Term;
-  readonly from: LogIndex;
-  readonly to: LogIndex;
-}
-
-export interface ReplicaFrame {
-  /** True if the entry that added this replica was rolled back, so that it left without anybody removing it. */
-  readonly joinUndone?: boolean;
-  readonly replicaId: ReplicaId;
-  readonly alive: boolean;
-  /** True while the replica is down and its machine refuses requests, so that clients go elsewhere at once. */
-  readonly refuses?: boolean;
-  /** The replica's membership status; undefined before the first operator request, when all replicas are voters. */
-  readonly membership?: Membership;
-  /** The replica's status; for a stopped replica, the last status that it had. */
-  readonly status: ReplicaStatus;
-  /** Index of the last entry on disk. */
-  readonly lastLogIndex: LogIndex;
-  readonly lastLogTerm: Term;
-  /** The squares in the picture of the replica's log, one for each index in {@link Frame.stripIndices}. */
-  readonly strip: readonly LogCell[];
-  /** The newest terms in the log, oldest first. Entries in the snapshot are left out. */
-  readonly termRanges: readonly TermRange[];
-  /** The entries that the replica's last truncation deleted, until its snapshot passes them. */
-  readonly deletedRanges: readonly TermRange[];
-  /** Age of the oldest entry in the leader's log that this replica has not applied; 0 if it has applied all. */
-  readonly lag: Micros;
-  /** Number of entries in the leader's log that this replica has not applied. */
-  readonly lagEntries: number;
-  /** Number of applied writes that wait for the next refresh; only with a refresh interval. */
-  readonly unsearchableWrites?: number;
-  /**
-   * Number of entries that the leader appended and this replica has not acknowledged; after a crash of the leader, the
-   * last known number. In a leaderless cluster: number of items of which the replica lacks the newest version.
-   */
-  readonly queueDepth: number;
-  /** Number of acknowledged writes in this replica's log that the leader with the highest term does not have. */
-  readonly doomedCount: number;
-  /** Faults of the replica's disk, whether the replica knows of them or not. */
-  readonly disk: DiskFrame;
-  /** Data that exists only in a leaderless cluster; undefined in other clusters. */
-  readonly peer?: LeaderlessFrame | undefined;
-}
-
-/** The status of a recently written item on one replica. A conflict takes precedence over the other states. */
-export type ItemStatus =
-  | "everywhere" // The replica has the newest version, and so have all others.
-  | "newest" // The replica has the newest version, and another replica lacks it.
-  | "conflict" // The replica has two or more concurrent versions of the item.
-  | "outdated"
-  | "missing";
-
-/** Data about a replica that exists only in a leaderless cluster. */
-export interface LeaderlessFrame {
-  /** Number of items of which another disk has a newer version. */
-  readonly lacks: number;
-  /** True for each range of item hashes in which the replica lacks no item's newest version. */
-  readonly ranges: readonly boolean[];
-  /** The number of hints on this replica, by recipient. */
-  readonly hints: readonly { readonly to: ReplicaId; readonly count: number }[];
-  /** State of each item in {@link Frame.written} on this replica. */
-  readonly standings: readonly ItemStatus[];
-}
-
 /** One of the items written last in a leaderless cluster. */
 export interface WrittenItem {
   readonly id: string;
@@ -122,14 +48,6 @@ export interface WrittenItem {
   readonly copies: number;
   /** True if an acknowledged write of the item was overwritten by a concurrent write. */
   readonly isOverwritten: boolean;
-}
-
-/** Faults of a disk that have no effect until a crash or a restart. */
-export interface DiskFrame {
-  /** True while the disk reports "synced" before the data is safe. */
-  readonly lies: boolean;
-  /** True if a record is damaged and no restart has found that yet. */
-  readonly damaged: boolean;
 }
 
 /** The committed membership and the operator's requests. The first request is in progress. */
@@ -170,56 +88,6 @@ export interface MessageFrame {
   readonly lostAt: Micros | undefined;
   /** Only while the run is paused, for the message's label. */
   readonly summary?: MessageSummary;
-}
-
-/** The operation that a client has open, or the last operation that it has finished. */
-export interface OperationFrame {
-  readonly requestId: RequestId;
-  readonly what: "put" | "delete" | "get" | "search";
-  readonly target: ReplicaId;
-  readonly id: string;
-  readonly askedAt: Micros;
-  readonly outcome: "open" | "acknowledged" | "answered" | "empty" | "unknown" | "failed";
-  readonly endedAt: Micros | undefined;
-}
-
-/** A read-your-writes anomaly: the client's acknowledged write is missing from the answer to its later read. */
-export interface MissedWrite {
-  readonly id: string;
-  /** True if the missing write deleted the item. */
-  readonly deleted: boolean;
-  /** Time from the acknowledgement of the write to this answer. */
-  readonly age: Micros;
-  readonly by: ReplicaId;
-  /** True if the answering replica had not applied the write, or had not made it searchable. */
-  readonly behind: boolean;
-  /** True if the replica had applied the write, but had not refreshed since. */
-  readonly isUnsearchable?: true;
-  /** True if the answer showed an older write instead: because of a wrong clock, that write had the later stamp. */
-  readonly outstamped: boolean;
-}
-
-export interface ClientFrame {
-  readonly clientId: ClientId;
-  /** The replica that the client is near; the page draws it there. */
-  readonly home: ReplicaId;
-  /** The name of the client's region. The client stays there, even if its replica leaves and `home` lies elsewhere. */
-  readonly region?: string;
-  /** The replica that the client believes to be the leader. */
-  readonly believedLeader: ReplicaId;
-  /** The replica that gets the client's next read, unless the read policy requires the leader. */
-  readonly readsAt: ReplicaId;
-  /** The replicas from which the client's open writes wait for an answer, and the replica that gets the next write. */
-  readonly writesTo: readonly ReplicaId[];
-  /** The client's last acknowledged write, which answers under the session read policy have to include. */
-  readonly lastWrite: Version;
-  /** The newest log position that the client has read. Present only under the monotonic read policy. */
-  readonly newestRead?: Version;
-  readonly open: number;
-  readonly last: OperationFrame | undefined;
-  /** The client's newest write that is still open. A read may have been answered since. */
-  readonly openWrite: OperationFrame | undefined;
-  readonly missed: MissedWrite | undefined;
 }
 
 /** One direction of a link that delivers nothing. */
@@ -264,37 +132,6 @@ export interface SearchQualityCounts {
    * misses caused only by an approximate index do not.
    */
   readonly stale: number;
-}
-
-/** One sample of the charts over time: lag and queue of every replica at one instant, in the order of the replicas. */
-export interface LagSample {
-  readonly at: Micros;
-  /** Lag in microseconds. It grows for a stopped replica, which applies nothing. */
-  readonly lag: readonly number[];
-  readonly queueDepth: readonly number[];
-  /** The number of hints waiting for each replica; leaderless clusters only. */
-  readonly kept?: readonly number[] | undefined;
-}
-
-/** Result of a few test searches, which every running replica answers once per virtual second, outside the run. */
-export interface RecallSample {
-  readonly at: Micros;
-  /**
-   * Share of the true nearest items that each replica found, in the acknowledged version or a newer one. NaN for a
-   * replica that is stopped, or whose store differs from its log.
-   */
-  readonly recall: readonly number[];
-}
-
-/** One finished write, for the chart of latencies. */
-export interface WriteSample {
-  readonly at: Micros;
-  readonly latency: Micros;
-  readonly outcome: "acknowledged" | "unknown" | "failed";
-  /** The client that got the acknowledgement; undefined without one. */
-  readonly client?: ClientId | undefined;
-  /** The replica that coordinated the write; only in a leaderless cluster. */
-  readonly writer?: ReplicaId | undefined;
 }
 
 /** A span of virtual time in which one replica led one term; `to` is undefined while the replica still leads. */

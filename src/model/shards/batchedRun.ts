@@ -3,10 +3,12 @@
  * row. Switching shards after every event misses the processor's cache once there are dozens of them. Observers see
  * the events of each shard in order, but not the events of different shards.
  */
+
 import { present } from "../../base/assert.ts";
 import { clientIds } from "../../base/ids.ts";
 import { after, earlier, later, type Micros, micros, NEVER, seconds } from "../../base/units.ts";
 import { nextReadAt } from "../client/workload.ts";
+import { dispatchNextRequest } from "./requestDispatch.ts";
 import type { ScatterRequest } from "./scatterGather.ts";
 import type { ShardedRun } from "./shardedRun.ts";
 import type { ShardedState } from "./state.ts";
@@ -32,7 +34,7 @@ function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: num
   const nextHedgeAt = mayHedge ? later(sharded.nextSecondAt, after(state.now, micros(1))) : NEVER;
   const bound = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
   const writes: ScatterRequest[] = [];
-  while (sharded.nextAskAt < bound && writes.length < maxWrites) writes.push(sharded.dispatch());
+  while (sharded.nextAskAt < bound && writes.length < maxWrites) writes.push(dispatchNextRequest(sharded));
   const end = earlier(bound, sharded.nextAskAt);
   const needsStatuses = end === sharded.nextMoveAt;
   for (const shard of shards) {

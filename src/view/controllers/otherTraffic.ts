@@ -1,4 +1,4 @@
-import { DEFAULT_WORKLOAD } from "../../model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import { hasTraffic, NO_TRAFFIC } from "../store/traffic.ts";
 import { changeConfig } from "./dispatchCommand.ts";
 import type { AppServices } from "./services.ts";

@@ -5,7 +5,7 @@ import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import { hasEffect } from "../../model/protocol/faults/faultTable.ts";
 import type { WhatIfQuestion } from "../../model/protocol/lessons/lessonScenes.ts";
-import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ModeSwitch } from "../../model/protocol/writes/modeCounts.ts";
 import type { WhatIfChoice } from "../store/lessons/whatIfState.ts";

@@ -2,7 +2,7 @@
 
 import { type Preset, presetLabel } from "../../data/databases/presets.ts";
 import { applyPreset } from "../../data/scenarios/databases/presetConfig.ts";
-import { firstPageRun } from "../../model/protocol/config/config.ts";
+import { firstPageRun } from "../../model/protocol/config/defaults.ts";
 import { startConvertedRun } from "./failoverSettings.ts";
 import type { AppServices } from "./services.ts";
 

@@ -4,7 +4,7 @@ import type { Address, ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
 import type { ClusterConfig, Region } from "../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
-import { defaultQuorumSize } from "../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../model/protocol/replication/quorumSizes.ts";
 import { shownName } from "../names/shownNames.ts";
 import { isClientInRegion } from "../store/clusterSelectors.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";

@@ -3,7 +3,7 @@
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config/config.ts";
 import { metadataOf, replicasToAcknowledge } from "../../model/protocol/config/effectiveConfig.ts";
-import { countRequiredReplicas } from "../../model/protocol/replication/quorumRules.ts";
+import { countRequiredReplicas } from "../../model/protocol/replication/quorumSizes.ts";
 import { shownName } from "../names/shownNames.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";

@@ -6,8 +6,11 @@
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterEvent } from "../../model/protocol/events/events.ts";
-import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/protocol/frame.ts";
+import type { Frame } from "../../model/protocol/frame.ts";
 import { isDiagramName } from "../../model/protocol/lessons/diagrams.ts";
+import type { ReplicaFrame } from "../../model/protocol/replication/replicaFrame.ts";
+import type { ClientFrame } from "../../model/protocol/requests/clientFrame.ts";
+import type { LagSample } from "../../model/protocol/samples.ts";
 import type { ShardNames } from "../../model/protocol/shards/shards.ts";
 import { OWN_NAMES } from "../names/shownNames.ts";
 import { isConnected } from "./clusterSelectors.ts";

@@ -15,7 +15,7 @@ import {
   countGuaranteedCopies,
   findSmallestQuorum,
   keepsWritesOnFailover,
-} from "../../model/protocol/replication/quorumRules.ts";
+} from "../../model/protocol/replication/quorumSizes.ts";
 import type { ClientSummary, ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */

@@ -4,7 +4,8 @@
  */
 import type { Micros } from "../../base/units.ts";
 import { type ClusterEvent, OBSERVER_SEQUENCE_STEP } from "../../model/protocol/events/events.ts";
-import type { BranchPoint, Frame, LagSample, RecallSample, WriteSample } from "../../model/protocol/frame.ts";
+import type { BranchPoint, Frame } from "../../model/protocol/frame.ts";
+import type { LagSample, RecallSample, WriteSample } from "../../model/protocol/samples.ts";
 import { getShownShard } from "./shards/shardSelection.ts";
 
 /** Where a new branch starts. Any history already recorded after this point belongs to the previous branch. */

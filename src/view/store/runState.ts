@@ -13,32 +13,29 @@ import type { FollowedItem } from "../../model/protocol/following/followedItem.t
 import type {
   Counters,
   DisconnectedLink,
-  DiskFrame,
   EmbeddingFrame,
   Failure,
   IndexBuildProgress,
-  LagSample,
-  LeaderlessFrame,
   Leadership,
   MembershipFrame,
-  MissedWrite,
   RandomFaultsFrame,
-  RecallSample,
   RunExtent,
   RunLoadProgress,
   SearchQualityCounts,
   ShardedClusterFrame,
   StrandedWrites,
-  WriteSample,
 } from "../../model/protocol/frame.ts";
 import type { Verdict } from "../../model/protocol/guarantees/verdict.ts";
 import type { Version } from "../../model/protocol/item.ts";
 import type { PartitionConflict } from "../../model/protocol/leaderless/conflict.ts";
 import type { MetadataFrame } from "../../model/protocol/leaderless/metadata.ts";
 import type { Members, Membership } from "../../model/protocol/membership/membership.ts";
+import type { DiskFrame, LeaderlessFrame } from "../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions, IndexRebuild, Role, Takeover } from "../../model/protocol/replication/step.ts";
+import type { MissedWrite } from "../../model/protocol/requests/clientFrame.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/requests/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests/requests.ts";
+import type { LagSample, RecallSample, WriteSample } from "../../model/protocol/samples.ts";
 import type { MachineId, ShardNames } from "../../model/protocol/shards/shards.ts";
 import type { StepOutcome } from "../../model/protocol/steps/steps.ts";
 import type { ModeResult } from "../../model/protocol/writes/modeCounts.ts";

@@ -1,6 +1,7 @@
 /** The clients' background requests. */
 import type { RateName } from "../../model/protocol/commands.ts";
-import { DEFAULT_WORKLOAD, type RunConfig } from "../../model/protocol/config/config.ts";
+import type { RunConfig } from "../../model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../model/protocol/config/defaults.ts";
 import { type DatasetName, findTextEmbedder } from "../../model/protocol/dataset.ts";
 
 type Rates = Readonly<Record<RateName, number>>;

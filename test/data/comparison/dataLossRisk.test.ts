@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { dataLossRisk } from "../../../src/data/comparison/dataLossRisk.ts";
 import { noWithdrawals, whyNotGuaranteed } from "../../../src/model/checkers/guarantees.ts";
 import { comparedSettingsOf } from "../../../src/model/protocol/comparison.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller/controller.ts";
 
 it("reports a risk from leader failure exactly when durability is not guaranteed", () => {

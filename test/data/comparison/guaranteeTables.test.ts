@@ -1,7 +1,7 @@
 // The most important cells of the guarantee tables are correct.
 import { describe, expect, it } from "vitest";
 import { buildGuaranteeTables } from "../../../src/data/comparison/guaranteeTables.ts";
-import { DEFAULT_RULES } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../src/model/protocol/config/defaults.ts";
 import { CHECKED_GUARANTEES } from "../../../src/model/protocol/guarantees/verdict.ts";
 
 const tables = buildGuaranteeTables();

@@ -9,7 +9,8 @@ import { inputsDigest, runToScenario } from "../../../src/data/scenarios/exportS
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { MAX_SEARCH_TEXT_LENGTH, searchTextField } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, firstPageRun, MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun, firstPageRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { readScenario } from "../../support/scenarioText.ts";

@@ -12,7 +12,8 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../../src/data
 import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
 import { replay } from "../../../src/model/history/replay.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { caseCount } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import type { Scenario } from "../../../src/data/scenarios/scenario.ts";
 import { formatJsonSchema } from "../../../src/data/scenarios/schema.ts";
-import { DEFAULT_NETWORK, firstPageRun } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK, firstPageRun } from "../../../src/model/protocol/config/defaults.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 function scenarioWith(parts: object): Scenario {

@@ -5,14 +5,13 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { noWithdrawals, whyNotGuaranteed } from "../../../src/model/checkers/guarantees.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  type LinkQuality,
-  type NetworkConfig,
-  type RunConfig,
+import type {
+  ClusterConfig,
+  LinkQuality,
+  NetworkConfig,
+  RunConfig,
 } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import type { LatencyModel } from "../../../src/model/protocol/network/latency.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";

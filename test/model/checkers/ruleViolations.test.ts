@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../../src/model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../../src/model/checkers/ruleViolations.ts";
-import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { CHECKED_GUARANTEES } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { fuzzSeeds, RULE_FUZZ_PLANS } from "../../support/safetyRuleFuzzing.ts";
 

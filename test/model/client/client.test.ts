@@ -10,12 +10,8 @@ import {
   nextClientTimerAt,
 } from "../../../src/model/client/state.ts";
 import type { ClientEffect } from "../../../src/model/client/stepContext.ts";
-import {
-  defaultRun,
-  type ReadPolicy,
-  type RunConfig,
-  type WorkloadConfig,
-} from "../../../src/model/protocol/config/config.ts";
+import type { ReadPolicy, RunConfig, WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { ClientAnswer } from "../../../src/model/protocol/network/messages.ts";
 import { put } from "../../support/replicaBuilders.ts";
 

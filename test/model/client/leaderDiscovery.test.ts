@@ -5,7 +5,8 @@ import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { type ClientInput, stepClient } from "../../../src/model/client/client.ts";
 import { type ClientRequest, createClient, nextClientTimerAt } from "../../../src/model/client/state.ts";
 import type { ClientEffect } from "../../../src/model/client/stepContext.ts";
-import { defaultRun, type RunConfig } from "../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { ClientAnswer, Message } from "../../../src/model/protocol/network/messages.ts";
 import { put } from "../../support/replicaBuilders.ts";
 

@@ -9,12 +9,8 @@ import {
   type Workload,
 } from "../../../src/model/client/workload.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import {
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  type ReplicationMode,
-  type WorkloadConfig,
-} from "../../../src/model/protocol/config/config.ts";
+import type { ReplicationMode, WorkloadConfig } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { createEmbedding } from "../../../src/model/vector/embedding.ts";
 import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { type Address, clientId, nameOf, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds, toMillis, ZERO } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/defaults.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];

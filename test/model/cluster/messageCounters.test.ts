@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import { caseCount } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";

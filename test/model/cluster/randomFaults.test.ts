@@ -8,7 +8,7 @@ import { validateCommand } from "../../../src/model/cluster/validateCommand.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command, RandomFaultPlan } from "../../../src/model/protocol/commands.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
 const crashes: RandomFaultPlan = { fault: { kind: "crash" }, every: seconds(1), lasts: millis(400) };

@@ -10,12 +10,8 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import { copyRun, isImmutable } from "../../../src/model/history/copyRun.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import {
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  MODEL_VERSION,
-  type ReplicationMode,
-} from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type ReplicationMode } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { type RunInputs, type SeekDestination, totalEvents } from "../../../src/model/protocol/session.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";

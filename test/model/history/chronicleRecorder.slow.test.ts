@@ -9,7 +9,8 @@ import { ChronicleJob, type WrittenChronicle } from "../../../src/model/history/
 import { ChronicleIndex, causesOf } from "../../../src/model/history/directCauses.ts";
 import { Replay, replay } from "../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { ChronicleSpan } from "../../../src/model/protocol/events/chronicle.ts";
 import { isNextFact } from "../../../src/model/protocol/events/events.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";

@@ -20,13 +20,8 @@ import {
   comparedSettingsOf,
   inEveryMode,
 } from "../../../src/model/protocol/comparison.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  kindOfCluster,
-  MODEL_VERSION,
-} from "../../../src/model/protocol/config/config.ts";
+import { kindOfCluster, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";

@@ -9,12 +9,8 @@ import { Timeline } from "../../../src/model/history/checkpointTimeline.ts";
 import type { WrittenChronicle } from "../../../src/model/history/chronicleJob.ts";
 import { explain } from "../../../src/model/history/explain.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_RULES,
-  defaultRun,
-  MODEL_VERSION,
-} from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Explanation, Reason, WhyQuestion } from "../../../src/model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { formatExplanation } from "../../../src/view/narration/events/causalExplanation.ts";

@@ -6,7 +6,8 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { measuringScene } from "../../../src/data/scenarios/lessons/questionTemplates.ts";
 import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import type { Scene } from "../../../src/model/protocol/lessons/lessonScenes.ts";
 import { isLongSuite } from "../../support/cases.ts";
 

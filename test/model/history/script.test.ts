@@ -4,7 +4,8 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { withAdjustedScript, withUserCommand } from "../../../src/model/history/script.ts";
 import type { Command, Setting, TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { settingNames } from "../../../src/model/protocol/config/settingParts.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 

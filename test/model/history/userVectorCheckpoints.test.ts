@@ -11,7 +11,8 @@ import { PACK_RULES, packRun, resumeFromSnapshot } from "../../../src/model/hist
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 
 describe("a run with user-entered vectors", () => {
   it("stores equal vectors from separate replays only once", () => {

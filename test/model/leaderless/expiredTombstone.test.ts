@@ -4,7 +4,7 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 

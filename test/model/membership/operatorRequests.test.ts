@@ -8,7 +8,7 @@ import { qualityOf } from "../../../src/model/network/network.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { CheckedRunOptions } from "../../support/checkedRuns.ts";
 import {
   c1,

@@ -6,7 +6,7 @@ import { majorityOf, type ReplicaId, replicaId, replicaIds } from "../../../src/
 import { millis, seconds, toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import { isMajorityOf } from "../../../src/model/protocol/membership/membership.ts";
 import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
 import { caseCount } from "../../support/cases.ts";

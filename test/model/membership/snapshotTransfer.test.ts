@@ -4,7 +4,8 @@ import { present } from "../../../src/base/assert.ts";
 import { toSeconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
-import { type ClusterConfig, DEFAULT_NETWORK, type LinkQuality } from "../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, LinkQuality } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import { bytesOfDisk } from "../../../src/model/protocol/network/byteSizes.ts";
 import { MembershipRun, membershipTestConfig, r1, r2, r3, r4 } from "../../support/membershipScenarios.ts";
 

@@ -13,7 +13,8 @@ import {
   qualityOf,
   setLinkDisconnected,
 } from "../../../src/model/network/network.ts";
-import { DEFAULT_NETWORK, type NetworkConfig } from "../../../src/model/protocol/config/config.ts";
+import type { NetworkConfig } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const [c1, c2] = [clientId(1), clientId(2)];

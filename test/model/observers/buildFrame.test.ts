@@ -6,7 +6,8 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import { lagOf, leadingMember, queueDepthOf } from "../../../src/model/observers/replication/replicationLag.ts";
 import { STRIP_LENGTH } from "../../../src/model/observers/replication/visibleLogIndexes.ts";
-import type { Frame, ReplicaFrame } from "../../../src/model/protocol/frame.ts";
+import type { Frame } from "../../../src/model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../src/model/protocol/replication/replicaFrame.ts";
 import { caseCount } from "../../support/cases.ts";
 import { aCluster, constant, type TestCluster } from "../../support/testCluster.ts";
 

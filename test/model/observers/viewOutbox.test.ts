@@ -6,7 +6,8 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { replay } from "../../../src/model/history/replay.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import { bufferRecallSample, createOutbox, OUTBOX_LIMIT } from "../../../src/model/observers/viewOutbox.ts";
-import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { isLongSuite } from "../../support/cases.ts";
 
 it.runIf(isLongSuite)("keeps an early crash and the peak lag after twenty minutes without a frame", () => {

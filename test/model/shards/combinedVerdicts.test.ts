@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_RULES } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_RULES } from "../../../src/model/protocol/config/defaults.ts";
 import { worstVerdict } from "../../../src/model/shards/combinedVerdicts.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";

@@ -4,7 +4,7 @@ import { replicaId as m } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
 import { committedMembers } from "../../../src/model/cluster/membership.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { RebuildEvent } from "../../../src/model/protocol/shards/healing.ts";
 import { computePlacement } from "../../../src/model/protocol/shards/placement.ts";
 import { DEFAULT_SHARDS, type ShardsConfig, shardName, zoneOf } from "../../../src/model/protocol/shards/shards.ts";

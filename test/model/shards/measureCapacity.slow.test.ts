@@ -1,6 +1,6 @@
 // Measured capacity: more shards shorten searches, but only more machines raise write throughput.
 import { expect, it } from "vitest";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { measureCapacity } from "../../../src/model/shards/measureCapacity.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 

@@ -6,7 +6,7 @@ import { after, millis, NEVER, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { attachMonitor, MINIMAL_MONITORING, monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { MoveEvent } from "../../../src/model/protocol/shards/shards.ts";
 import { leaderMachinesOf } from "../../../src/model/shards/machineTargets.ts";
 import { listPendingMoves } from "../../../src/model/shards/rebalancing.ts";

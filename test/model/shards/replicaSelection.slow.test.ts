@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { homeReplicaOf, type ReplicaId, replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/defaults.ts";
 import type { MachineId, MergedAnswer, Routing } from "../../../src/model/protocol/shards/shards.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -4,7 +4,7 @@ import { replicaId as m } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
 import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config/defaults.ts";
 import type { RestartPlan } from "../../../src/model/protocol/membership/membership.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { buildZones, healAndFindViolations } from "../../support/selfHealingFuzzer.ts";

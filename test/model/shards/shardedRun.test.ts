@@ -7,7 +7,7 @@ import { datasetByName } from "../../../src/data/datasets/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import type { RunObserver } from "../../../src/model/cluster/observer.ts";
 import { attachMonitor, PAGE_MONITORING } from "../../../src/model/observers/monitor.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { Neighbour } from "../../../src/model/protocol/item.ts";
 import type { MergedAnswer } from "../../../src/model/protocol/shards/shards.ts";
 import { shardByHash } from "../../../src/model/shards/itemSharding.ts";

@@ -1,7 +1,8 @@
 // The "tutorial" preset skips the log check, forgets votes and persists nothing. Random faults break its safety, but
 // not Raft's.
 import { describe, expect, it } from "vitest";
-import { DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../src/model/protocol/config/config.ts";
+import type { Rules } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES, TUTORIAL_RULES } from "../../../src/model/protocol/config/defaults.ts";
 import type { VerdictName } from "../../../src/model/protocol/guarantees/verdict.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/defaults.ts";
 import type { Host } from "../rig/layout.ts";
 import { createLoadBalancer } from "./loadBalancer.ts";
 

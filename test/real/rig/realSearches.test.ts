@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { clientId } from "../../../src/base/ids.ts";
 import { seconds, ZERO } from "../../../src/base/units.ts";
-import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/defaults.ts";
 import type { Items } from "../adapters/adapter.ts";
 import { supplyItems } from "./itemSupply.ts";
 import type { RunPlan } from "./layout.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { clientId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { haveWritesStopped, judgeRequests } from "../../../src/drill/judgeRequests.ts";
-import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../../src/model/protocol/config/defaults.ts";
 import { toWrittenItems } from "../adapters/adapter.ts";
 import { type MeteredRequest, RequestMeter } from "./requestMeter.ts";
 

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { clientId } from "../../../src/base/ids.ts";
 import { after, seconds } from "../../../src/base/units.ts";
 import type { Command, TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { leaderlessConfigOf } from "../../../src/model/protocol/config/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless/leaderless.ts";
 import { writeTwice } from "../../../src/view/controllers/conflictDemo.ts";

@@ -5,7 +5,8 @@ import { seconds } from "../../../src/base/units.ts";
 import { datasetForWorkload } from "../../../src/data/datasets/dataset.ts";
 import { embedProduct, embedQuery } from "../../../src/data/datasets/embedQuery.ts";
 import { loadWordTable } from "../../../src/data/wordVectors/wordTable.ts";
-import { firstPageRun, MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config/config.ts";
+import { firstPageRun } from "../../../src/model/protocol/config/defaults.ts";
 import {
   describeDroppedSearches,
   replayWithLexicalEmbeddings,

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/datasets/dataset.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { sendSearch, setQuery } from "../../../src/view/controllers/search.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { withQuorumAtFault } from "../../../src/view/controllers/quorumReplay.ts";
 import { redoRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";

@@ -10,7 +10,7 @@ import {
   DEFAULT_NETWORK,
   DEFAULT_WORKLOAD,
   defaultRun,
-} from "../../../src/model/protocol/config/config.ts";
+} from "../../../src/model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import { DEFAULT_SHARDS } from "../../../src/model/protocol/shards/shards.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
-import { DEFAULT_RULES } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../src/model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events/events.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import type { Verdict } from "../../../src/model/protocol/guarantees/verdict.ts";

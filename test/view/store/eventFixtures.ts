@@ -2,7 +2,7 @@
 import { clientId, logIndex, type ReplicaId, replicaId, term } from "../../../src/base/ids.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config/defaults.ts";
 import type { ClientEvent, ClusterEvent, ReplicaEvent, WorldEvent } from "../../../src/model/protocol/events/events.ts";
 import type { WriteOperation } from "../../../src/model/protocol/item.ts";
 

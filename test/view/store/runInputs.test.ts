@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_INDEX } from "../../../src/model/protocol/config/config.ts";
+import { DEFAULT_INDEX } from "../../../src/model/protocol/config/defaults.ts";
 import { createPatchedRun, describeRunPatch, resizeScriptedRun } from "../../../src/view/store/runInputs.ts";
 import { aConfig } from "../../support/frameBuilders.ts";
 

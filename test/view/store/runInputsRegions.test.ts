@@ -1,7 +1,7 @@
 // Adding replicas to a multi-region cluster preserves its regions and latencies.
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../../src/base/ids.ts";
-import { defaultRun } from "../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
 import { regionRoundTrips } from "../../../src/model/protocol/network/roundTrips.ts";
 import { distantRegionGaps } from "../../../src/view/layout/network/regionMap.ts";
 import { createPatchedRun } from "../../../src/view/store/runInputs.ts";

@@ -9,7 +9,7 @@ import {
   minimumInSync,
   replicasToAcknowledge,
 } from "../../../model/protocol/config/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../../model/protocol/replication/quorumSizes.ts";
 import { MAX_SHARDS } from "../../../model/protocol/shards/shards.ts";
 import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
 import { oneOfWords, wholeNumber } from "./settingValues.ts";

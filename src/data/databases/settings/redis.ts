@@ -1,7 +1,7 @@
 import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { listControllerMembers } from "../../../model/protocol/controller/controllerMembers.ts";
-import { countVotesToElect } from "../../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { checkEnoughReplicas, defineSearchTarget } from "./commonSettings.ts";
 import { durationOfMillis, type SettingCaveat, type SettingGroup, type SettingTable } from "./settingTable.ts";
 import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";

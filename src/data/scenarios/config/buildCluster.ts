@@ -1,6 +1,7 @@
 /** Builds a cluster's configuration from a scenario whose preset and settings are already expanded. */
 import { ZERO } from "../../../base/units.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER } from "../../../model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../model/protocol/config/defaults.ts";
 import { defaultVisitTime } from "../../../model/protocol/search/searchTime.ts";
 import type { ScenarioFile } from "../schema.ts";
 import { clusterCodec } from "./clusterSchema.ts";

@@ -2,17 +2,15 @@
 
 import { type Address, CONTROLLER, clientIds, homeReplicaOf, isReplica, replicaIds } from "../../../base/ids.ts";
 import { micros, ZERO } from "../../../base/units.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_EMBEDDING,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type LinkOverride,
-  type LinkQuality,
-  type NetworkConfig,
-  type RunConfig,
-  type WorkloadConfig,
+import type {
+  ClusterConfig,
+  LinkOverride,
+  LinkQuality,
+  NetworkConfig,
+  RunConfig,
+  WorkloadConfig,
 } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_EMBEDDING, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../model/protocol/config/defaults.ts";
 import type { LatencyModel } from "../../../model/protocol/network/latency.ts";
 import { expandSettings } from "../databases/databaseSettings.ts";
 import { expandPreset } from "../databases/presetOptions.ts";

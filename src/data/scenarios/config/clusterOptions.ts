@@ -1,7 +1,8 @@
 /** Options shared by a scenario's `cluster` section and the actions that change its settings. */
 
 import { ZERO } from "../../../base/units.ts";
-import { DEFAULT_INDEX, INDEX_LIMITS, type SearchIndexConfig } from "../../../model/protocol/config/config.ts";
+import { INDEX_LIMITS, type SearchIndexConfig } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_INDEX } from "../../../model/protocol/config/defaults.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import {
   type ConflictRule,

@@ -2,7 +2,8 @@
 
 import * as z from "zod/mini";
 import { ZERO } from "../../../base/units.ts";
-import { DEFAULT_CLUSTER, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../model/protocol/config/config.ts";
+import type { Rules } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_RULES, TUTORIAL_RULES } from "../../../model/protocol/config/defaults.ts";
 import { restartTimeOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { controller } from "../controller/controllerOptions.ts";

@@ -1,7 +1,7 @@
 /** Reads scenario options, applying their defaults. */
 import { type Micros, seconds } from "../../../base/units.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../model/protocol/config/config.ts";
-import { defaultQuorumSize } from "../../../model/protocol/replication/quorumRules.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../model/protocol/config/defaults.ts";
+import { defaultQuorumSize } from "../../../model/protocol/replication/quorumSizes.ts";
 import { parseDuration } from "../../formats/duration.ts";
 import type { ScenarioFile } from "../schema.ts";
 

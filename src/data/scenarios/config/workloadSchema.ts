@@ -1,7 +1,7 @@
 /** The schema of a scenario's `workload` section. Fields without `option` are legacy options. */
 
 import * as z from "zod/mini";
-import { DEFAULT_WORKLOAD } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../../model/protocol/config/defaults.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../readers/vectorTable.ts";
 import { loadBalancing, retries, retryBackoff, retryBudget } from "../overload/overloadOptions.ts";

@@ -1,7 +1,7 @@
 /** Checks that the options in `cluster.controller` fit each other and the cluster. */
 import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../../base/ids.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
-import { DEFAULT_CLUSTER } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../model/protocol/config/defaults.ts";
 import { parseDuration, serializeDuration } from "../../formats/duration.ts";
 import { replicaCountOf } from "../config/defaults.ts";
 import type { ScenarioFile } from "../schema.ts";

@@ -9,7 +9,8 @@ import {
   replicaId,
 } from "../../../base/ids.ts";
 import type { SettingPart } from "../../../model/protocol/commands.ts";
-import { DEFAULT_RULES, type ReadPolicy, type Rules } from "../../../model/protocol/config/config.ts";
+import type { ReadPolicy, Rules } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../model/protocol/config/defaults.ts";
 import { LEADERLESS_KINDS } from "../../../model/protocol/leaderless/leaderless.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
 

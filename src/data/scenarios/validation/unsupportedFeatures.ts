@@ -2,7 +2,7 @@
 
 import type { Command, SelectorCommand } from "../../../model/protocol/commands.ts";
 import { featureOfCommand, featureOfKind } from "../../../model/protocol/config/commandFeatures.ts";
-import { DEFAULT_CLUSTER } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../model/protocol/config/defaults.ts";
 import type { FeatureGap } from "../../../model/protocol/config/features.ts";
 import { type ClusterShape, findFeatureGap, findShardingGap } from "../../../model/protocol/config/features.ts";
 import type { Feature } from "../../../model/protocol/config/featureTable.ts";

@@ -7,7 +7,7 @@ import { committedMembers, currentClusterConfig, remainingReplicas } from "../..
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { ClusterEvent } from "../../protocol/events/events.ts";
 import type { DiskChange } from "../../protocol/replication/log.ts";
-import { countGuaranteedCopies } from "../../protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../protocol/replication/quorumSizes.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { type DivergenceState, recordReplacedDisk } from "../leaderless/leaderlessDivergence.ts";
 import { itemsWritten, markLostWrites } from "../leaderless/leaderlessTruth.ts";

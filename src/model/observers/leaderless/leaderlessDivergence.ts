@@ -7,10 +7,11 @@ import { between, earlier, later, type Micros, ZERO } from "../../../base/units.
 import type { ClusterView } from "../../cluster/observer.ts";
 import type { Member } from "../../cluster/world.ts";
 import { leafOf, RANGES } from "../../leaderless/merkleTree.ts";
-import type { ItemStatus, LeaderlessFrame, WrittenItem } from "../../protocol/frame.ts";
+import type { WrittenItem } from "../../protocol/frame.ts";
 import { compareVersions, type Item, isInitialVersion, type Version } from "../../protocol/item.ts";
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import type { Snapshot } from "../../protocol/replication/log.ts";
+import type { ItemStatus, LeaderlessFrame } from "../../protocol/replication/replicaFrame.ts";
 import type { GroundTruth } from "../groundTruth.ts";
 import { isInitialItem } from "./leaderlessTruth.ts";
 

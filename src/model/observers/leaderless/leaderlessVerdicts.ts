@@ -14,7 +14,7 @@ import { leaderlessConfigOf, usesRegionalQuorums } from "../../protocol/config/e
 import type { StoredVersion } from "../../protocol/leaderless/leaderless.ts";
 import type { ClientReply } from "../../protocol/network/messages.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
-import { countGuaranteedCopies } from "../../protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../protocol/replication/quorumSizes.ts";
 import type { Effect } from "../../protocol/replication/step.ts";
 import { isImpaired } from "../../protocol/replication/step.ts";
 import { localClock } from "../../replica/state.ts";

@@ -24,8 +24,8 @@ import {
 import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
 import { monitorOf } from "../monitor.ts";
 import { listUnsearchableIds } from "../search/unsearchableItems.ts";
+import { deletedSince } from "../writes/loggedWrites.ts";
 import { createLossLookup, type LossLookup } from "../writes/lostWrites.ts";
-import { deletedSince } from "../writes/writeDurability.ts";
 import { listIncomingItems } from "./incomingWrites.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
 import { mirrorOf } from "./replicaMirror.ts";

@@ -6,8 +6,8 @@ import type { ClusterView } from "../../cluster/observer.ts";
 import type { Member } from "../../cluster/world.ts";
 import { liveLeader } from "../../cluster/world.ts";
 import { linkKey } from "../../network/network.ts";
-import type { LagSample } from "../../protocol/frame.ts";
 import { allMembersOf } from "../../protocol/membership/membership.ts";
+import type { LagSample } from "../../protocol/samples.ts";
 import { entryAt, type Log, lastLogIndex, termAt } from "../../replica/log.ts";
 import { behindBy, type DivergenceState } from "../leaderless/leaderlessDivergence.ts";
 

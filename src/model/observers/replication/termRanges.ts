@@ -1,7 +1,7 @@
 /** Summarises a log by the terms of its entries, for the diagram of the logs. */
 import { logIndex } from "../../../base/ids.ts";
-import type { TermRange } from "../../protocol/frame.ts";
 import type { Entry } from "../../protocol/replication/log.ts";
+import type { TermRange } from "../../protocol/replication/replicaFrame.ts";
 import { entryAt, type Log, termAt } from "../../replica/log.ts";
 
 /** The diagram has no space for more terms than this, and marks older entries as not shown. */

@@ -1,13 +1,13 @@
 /** Finds out if the last answer to a client lacked one of the client's own acknowledged writes. */
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
 import { between, type Micros } from "../../../base/units.ts";
-import type { MissedWrite } from "../../protocol/frame.ts";
 import { compareVersions, type Version } from "../../protocol/item.ts";
 import type { ReadRequest, StoreAnswer } from "../../protocol/network/messages.ts";
 import type { RequestId } from "../../protocol/replication/log.ts";
+import type { MissedWrite } from "../../protocol/requests/clientFrame.ts";
 import { compareToTruth, type GroundTruth } from "../groundTruth.ts";
 import type { AcknowledgedWrite } from "../writes/acknowledgedWrite.ts";
-import { isReplacedBy } from "../writes/writeDurability.ts";
+import { isReplacedBy } from "../writes/loggedWrites.ts";
 import { awaitedRefresh, isForgotten, type TruthAtRequest } from "./staleAnswers.ts";
 
 /** An acknowledged write, and the time at which its client heard of it. */

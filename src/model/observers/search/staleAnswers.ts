@@ -10,8 +10,8 @@ import { isInitialVersion, type Neighbour, type Version } from "../../protocol/i
 import type { StoreAnswer } from "../../protocol/network/messages.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "../groundTruth.ts";
 import { explainsAbsence, hasNewer, type LeaderlessTruth, newestOpenDelete } from "../leaderless/leaderlessTruth.ts";
+import { isReplacedBy } from "../writes/loggedWrites.ts";
 import { displacedByNewerWrites, hasPlaceFor, type VersionPresence } from "../writes/unacknowledgedWrites.ts";
-import { isReplacedBy } from "../writes/writeDurability.ts";
 
 /** The newest acknowledged version of one item at one instant. */
 export interface TruthAtRequest extends Pick<ItemTruth, "version" | "outdatedAt"> {

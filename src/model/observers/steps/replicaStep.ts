@@ -5,7 +5,7 @@ import { type AnyReplica, hasLog } from "../../cluster/replicaRuntime.ts";
 import type { InFlightMessage } from "../../cluster/world.ts";
 import { summarizeMessage } from "../../protocol/network/messageSummary.ts";
 import { type Message, shapeOf } from "../../protocol/network/messages.ts";
-import { countVotesToElect } from "../../protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../../protocol/replication/quorumSizes.ts";
 import type { CheckedState, StepRecord } from "../../protocol/replication/replicaWork.ts";
 import type { ReplicaInput } from "../../protocol/replication/step.ts";
 import type { ClusterStep, CountedEntry, LogStep, StepMessage } from "../../protocol/steps/steps.ts";

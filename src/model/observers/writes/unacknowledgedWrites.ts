@@ -6,7 +6,7 @@ import { compareVersions, type Item, isNearer, type Neighbour } from "../../prot
 import type { Disk } from "../../protocol/replication/log.ts";
 import { compareToCurrentTruth, type GroundTruth } from "../groundTruth.ts";
 import type { ReplicaMirror } from "../replication/mirrorInterface.ts";
-import { deletedSince } from "./writeDurability.ts";
+import { deletedSince } from "./loggedWrites.ts";
 
 /** State on a replica of an item's newest acknowledged version: held, replaced by a newer write, or lacking. */
 export type VersionPresence = "held" | "ahead" | "lacking";

@@ -8,7 +8,7 @@ import { type LogIndex, replicaId, slotOf } from "../../../base/ids.ts";
 import { LogAncestry } from "../../checkers/logAncestry.ts";
 import { electsLeader } from "../../protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../protocol/config/config.ts";
-import { compareVersions, type Item, isWrite, type Version } from "../../protocol/item.ts";
+import { compareVersions, type Item, type Version } from "../../protocol/item.ts";
 import {
   allMembersOf,
   initialMembers,
@@ -18,9 +18,10 @@ import {
 } from "../../protocol/membership/membership.ts";
 import type { Disk, DiskChange, Entry, Snapshot } from "../../protocol/replication/log.ts";
 import { type Log, termAt } from "../../replica/log.ts";
-import { type GroundTruth, type ItemTruth, type LoggedWrite, putTruth } from "../groundTruth.ts";
+import { type GroundTruth, type ItemTruth, putTruth } from "../groundTruth.ts";
 import type { LeaderlessTruth } from "../leaderless/leaderlessTruth.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { deletedSince, hasSlot, loggedAs, recordLogged } from "./loggedWrites.ts";
 import type { OrphanedEntry } from "./orphanedEntries.ts";
 import { addSettledWrite, removeSettledWrite } from "./settledWrites.ts";
 import { mapWriteGroups } from "./writeTally.ts";
@@ -37,9 +38,6 @@ const EVER_HELD_FLAG = 4;
 function stateOn({ copies }: Pick<AcknowledgedWrite, "copies">, slot: number): number {
   return (copies[slot] ?? WriteState.absent) & ~EVER_HELD_FLAG;
 }
-
-/** Number of latest writes that are remembered for each item. An older version than theirs counts as replaced. */
-const MAX_LOGGED_WRITES_PER_ITEM = 16;
 
 /** Maximum number of log indexes with writes that only some disks hold; beyond it the oldest are no longer checked. */
 const MAX_UNSETTLED_INDEXES = 20_000;
@@ -65,36 +63,6 @@ export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, pe
     logged: new Map(),
     lineage: new LogAncestry(),
   };
-}
-
-/** True if a log that ends with `end` has a newer write of the item `id` than `version`; with `byDelete`, a delete. */
-function isSuperseded(
-  { logged, lineage }: GroundTruth,
-  id: string,
-  version: Version,
-  end: Version,
-  byDelete: boolean,
-): boolean {
-  const writes = logged.get(id) ?? [];
-  const oldest = writes[0];
-  if (oldest === undefined || compareVersions(end, version) <= 0) return false;
-  if (writes.length >= MAX_LOGGED_WRITES_PER_ITEM && compareVersions(version, oldest) < 0) return true;
-  return writes.some(
-    (write) => (write.deletes || !byDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
-  );
-}
-
-/** True if a replica that has applied everything up to `applied` may have replaced or deleted `version` of `id`. */
-export function isReplacedBy(state: GroundTruth, id: string, version: Version, applied: Version): boolean {
-  return isSuperseded(state, id, version, applied, false);
-}
-
-/** True if `snapshot` may rightly lack `version` of `id`, since a later write is acknowledged or deleted the item. */
-export function deletedSince(state: GroundTruth, snapshot: Snapshot, id: string, version: Version): boolean {
-  const newest = state.truth.get(id);
-  if (newest !== undefined && compareVersions(newest.version, version) > 0) return true;
-  const end = { term: snapshot.lastIncludedTerm, logIndex: snapshot.lastIncludedIndex };
-  return isSuperseded(state, id, version, end, true);
 }
 
 type ItemOf = (id: string) => Item | undefined;
@@ -163,19 +131,6 @@ function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: Ack
     voterSetsOf(members),
     slots.filter(isIt).map((slot) => replicaId(slot + 1)),
   );
-}
-
-function loggedAs({ logged }: GroundTruth, { operation, version }: AcknowledgedWrite): LoggedWrite | undefined {
-  return logged.get(operation.id)?.find((write) => compareVersions(write, version) === 0);
-}
-
-/** There are up to 50 slots, and a shift has only 32 bits. */
-function bitOf(slot: number): number {
-  return slot < 30 ? 1 << slot : (1 << 30) * (1 << (slot - 30));
-}
-
-function hasSlot(bits: number, slot: number): boolean {
-  return Math.floor(bits / bitOf(slot)) % 2 === 1;
 }
 
 /** Slots (numbers from 0) of the replicas that have or had `write`, even if they removed it when a leader told them. */
@@ -274,34 +229,6 @@ function checkUnsettled(
 
 function revisitAll(state: GroundTruth, slot: number, disk: Disk, itemOf: ItemOf): readonly AcknowledgedWrite[] {
   return [...state.unsettled.keys()].flatMap((index) => revisit(state, index, slot, disk, itemOf));
-}
-
-/** Adds the entries that the replica at `slot` has logged to the known writes of their items. */
-function recordLogged({ logged }: GroundTruth, entries: readonly Entry[], slot: number): void {
-  for (const { operation, term, index: logIndex } of entries) {
-    if (!isWrite(operation)) continue;
-    const writes = logged.get(operation.id);
-    const write = { term, logIndex, deletes: operation.kind === "delete", by: bitOf(slot) };
-    if (writes === undefined) logged.set(operation.id, [write]);
-    else insert(writes, write, slot);
-  }
-}
-
-function insert(writes: LoggedWrite[], write: LoggedWrite, slot: number): void {
-  let place = writes.length;
-  for (; place > 0; place -= 1) {
-    const before = writes[place - 1];
-    const order = before === undefined ? -1 : compareVersions(before, write);
-    if (before !== undefined && order === 0) {
-      // Copies of the run share the old object.
-      const { term, logIndex, deletes, by } = before;
-      if (!hasSlot(by, slot)) writes[place - 1] = { term, logIndex, deletes, by: by + write.by };
-      return;
-    }
-    if (order < 0) break;
-  }
-  writes.splice(place, 0, write);
-  if (writes.length > MAX_LOGGED_WRITES_PER_ITEM) writes.shift();
 }
 
 /** Updates which disks have which writes after `change` of the disk at `slot`. Returns the writes that are now lost. */

@@ -18,13 +18,12 @@ import { allowsUncleanElection, silenceLimitOf } from "../../protocol/config/eff
 import type { ControllerConfig, ControllerFacts } from "../../protocol/controller/controller.ts";
 import { electionTimeOf } from "../../protocol/controller/controllerMembers.ts";
 import {
-  countGuaranteedCopies,
-  countVotesToElect,
   mayDropFollowers,
   meetsQuorum,
   type QuorumRules,
   quorumRulesOf,
 } from "../../protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies, countVotesToElect } from "../../protocol/replication/quorumSizes.ts";
 import type { PhaseKind } from "../../protocol/requests/causes.ts";
 import { listHeldClients } from "../controller/controllerFrame.ts";
 import type { WriteAccess } from "./writeAccess.ts";

@@ -5,7 +5,8 @@ import { type Address, CONTROLLER, clientIds, nameOf, replicaIds } from "../../.
 import { later, type Micros, micros, millis, NEVER, toMillis, ZERO } from "../../../base/units.ts";
 import { longestLatency } from "../network/latency.ts";
 import { latencyOneWay } from "../network/roundTrips.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER, type NetworkConfig, type RunConfig } from "./config.ts";
+import type { ClusterConfig, NetworkConfig, RunConfig } from "./config.ts";
+import { DEFAULT_CLUSTER } from "./defaults.ts";
 import { electionTimeoutOf, maxLagToJoin } from "./effectiveConfig.ts";
 
 interface RoundTrip {

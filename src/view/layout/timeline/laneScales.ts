@@ -1,7 +1,7 @@
 /** Sample lookup and vertical scales for the timeline's lanes (charts). */
 import { bisector, maxIndex, minIndex } from "d3";
 import { millis, seconds } from "../../../base/units.ts";
-import type { WriteSample } from "../../../model/protocol/frame.ts";
+import type { WriteSample } from "../../../model/protocol/samples.ts";
 
 /** The value of one replica. `slot` is the position of that replica among all replicas, from 0. */
 export interface SlotValue {

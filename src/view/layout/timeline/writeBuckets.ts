@@ -1,6 +1,6 @@
 /** Aggregates writes into time buckets. Buckets are aligned to the run, so their values do not change while panning. */
 import { type Micros, micros, seconds } from "../../../base/units.ts";
-import type { WriteSample } from "../../../model/protocol/frame.ts";
+import type { WriteSample } from "../../../model/protocol/samples.ts";
 import { indicesBetween, niceAxisMax } from "./laneScales.ts";
 import type { TimeWindow } from "./timeWindow.ts";
 

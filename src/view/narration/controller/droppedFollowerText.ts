@@ -2,7 +2,7 @@
 
 import { nameOf } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
-import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumSizes.ts";
 import { formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { formatReplicaCount } from "../storyPhrases.ts";

@@ -2,7 +2,8 @@
 
 import { nameOf } from "../../../base/ids.ts";
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
-import { countGuaranteedCopies, mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
+import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumSizes.ts";
 import { describeControllerFault, explainLostMajority } from "../../store/controller/controllerStatusText.ts";
 import { formatShortDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";

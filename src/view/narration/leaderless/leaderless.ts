@@ -1,33 +1,19 @@
-/**
- * Stories about a leaderless cluster: whether writes reach their quorum, and how replicas get the writes that they
- * missed.
- */
+/** Chooses the story for a leaderless cluster, and tells those about its conflicts and its healthy state. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { toSeconds, ZERO } from "../../../base/units.ts";
-import {
-  leaderlessConfigOf,
-  rotatesAllRequests,
-  usesRegionalQuorums,
-} from "../../../model/protocol/config/effectiveConfig.ts";
-import { HINT_AFTER, type LeaderlessConfig } from "../../../model/protocol/leaderless/leaderless.ts";
+import { ZERO } from "../../../base/units.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/config/effectiveConfig.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { mayQuorumsShrinkApart } from "../../store/clusterSelectors.ts";
-import { formatList } from "../../store/format.ts";
 import { findConflictPrices } from "../../store/leaderless/conflictPrices.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
-import { type ClusterHealth, findReachableReplicas, isResponsive } from "../clusterHealth.ts";
 import { narrateAllDown } from "../faults/allDownStory.ts";
 import { narrateDistantReplicas, wasReplicaJustMoved } from "../faults/distantReplicaStories.ts";
 import { narrateLastFault } from "../faults/lastFaultStory.ts";
-import { suggestRecovery } from "../faults/leaderFaultStories.ts";
-import { describeSeparation } from "../faults/separationText.ts";
 import { narrateSlowdown } from "../faults/slowdownStories.ts";
-import { suggestFix } from "../faults/suggestFix.ts";
 import { narrateAutomaticFaults, narrateMixedEmbeddings } from "../replication/healthyClusterStories.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "../requests/requestStories.ts";
 import { narrateIndexRebuild } from "../search/indexRebuildStory.ts";
-import { narrateStaleAnswer } from "../search/staleAnswerStory.ts";
 import {
   createCommandButton,
   createCompareRulesButton,
@@ -37,23 +23,14 @@ import {
   createLessonsButton,
   suggestExplainingLoss,
 } from "../storyButtons.ts";
-import { offerSpeedUp, type StoryContext, suggestWaiting, suggestWaitingForWrite } from "../storyContext.ts";
+import type { StoryContext } from "../storyContext.ts";
 import { findRecentLoss, hasExecuted, isPartitionCommand, type StoryHistory } from "../storyHistory.ts";
-import {
-  describeReplicaStates,
-  formatClientsByReplica,
-  formatReplicaCount,
-  formatReplicaNames,
-  formatWriteCount,
-  pickFittingHeadline,
-  spellNumber,
-  spellQuantity,
-} from "../storyPhrases.ts";
-import type { Story, StoryButton, StorySuggestion } from "../storyTypes.ts";
+import { formatReplicaCount, formatWriteCount, spellQuantity } from "../storyPhrases.ts";
+import type { Story, StorySuggestion } from "../storyTypes.ts";
 import { offerShowLoss } from "../writes/lostWriteStories.ts";
 import { compareModesAfterRepair, describeReplay } from "../writes/modeResultText.ts";
-import { describeStalledClients, WRITES_CONTINUE } from "../writes/writeAccessText.ts";
 import { withLateLosses } from "../writes/writeOutcomeText.ts";
+import { narrateDegradedCluster, narrateWriteOutage } from "./availabilityStories.ts";
 import {
   findSkippedModeChange,
   narrateConflictDemo,
@@ -61,181 +38,14 @@ import {
   suggestConflictDemo,
 } from "./conflictDemoStories.ts";
 import { explainConflict, findRecentConflict, formatConflictHeadline, isConflictRuleChosen } from "./conflictText.ts";
-import { assessClientAvailability, type ClientAvailability, findShrunkenQuorum } from "./leaderlessAvailability.ts";
-import { describeDelayedRepair, describeHintRounds } from "./leaderlessSettingsText.ts";
-import {
-  describeExclusion,
-  explainAwaitedExclusion,
-  narrateMetadataLeader,
-  narrateMetadataOutage,
-} from "./metadataStories.ts";
+import { assessClientAvailability } from "./leaderlessAvailability.ts";
+import { narrateMetadataLeader } from "./metadataStories.ts";
+import { createSettingButton, describeRepair, narrateDivergence } from "./repairStories.ts";
 
 const LESSON_SUGGESTION: StorySuggestion = {
   question: "Can you guess what happens next?",
   step: createLessonsButton(),
 };
-
-function createSettingButton(label: string, { config }: StoryContext, change: Partial<LeaderlessConfig>): StoryButton {
-  return createCommandButton(label, { kind: "setLeaderless", settings: { ...leaderlessConfigOf(config), ...change } });
-}
-
-/** Finds the live replicas outside the largest connected group. */
-function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] {
-  const { alive } = health;
-  const [most = []] = alive
-    .map((replica) => findReachableReplicas(health, replica))
-    .sort((a, b) => b.length - a.length);
-  return alive.filter((replica) => !most.includes(replica));
-}
-
-function explainWriteFailure({ config, health }: StoryContext, { best }: ClientAvailability): string {
-  const { readQuorum } = config;
-  const shrunken = findShrunkenQuorum(health);
-  const writeQuorum = shrunken ?? config.writeQuorum;
-  if (best === undefined) return "The clients cannot reach any replica.";
-  const who = shownName(best.replicaId);
-  if (health.facts.metadata?.connected.includes(best.replicaId) === false)
-    return `${who} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
-  if (best.copies < writeQuorum) {
-    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${who} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
-  }
-  return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${who} reaches only ${spellNumber(best.answers)}.`;
-}
-
-/** The story when no client can write through any replica. */
-function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
-  const [first] = outlooks;
-  if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
-  const { health, facts } = context;
-  const willResume = (after: ClusterHealth): boolean =>
-    assessClientAvailability(after, after.rules).some(({ canSave }) => canSave);
-  const refusal = narrateMetadataOutage(health, facts.virtualNow);
-  if (refusal !== undefined) return { ...suggestFix(health, willResume), ...refusal };
-  if (willResume(health))
-    return {
-      explains: "writeOutage",
-      sentence: "Writes have stopped until the quorum shrinks.",
-      reason: explainAwaitedExclusion(health),
-      ...suggestWaitingForWrite(context, "How many replicas will a write need then?", "Wait for the timeout."),
-    };
-  const isRefused = first.best && health.facts.metadata?.connected.includes(first.best.replicaId) === false;
-  return {
-    explains: "writeOutage",
-    sentence: isRefused ? "No client can write." : "Writes have stopped: too few replicas respond.",
-    reason: explainWriteFailure(context, first),
-    ...suggestFix(health, willResume),
-  };
-}
-
-function describeBackgroundRepair(config: StoryContext["config"]): string {
-  const { antiEntropy, readRepair } = leaderlessConfigOf(config);
-  if (antiEntropy)
-    return describeDelayedRepair(config) ?? "The replicas periodically compare their data (anti-entropy).";
-  return readRepair === "off"
-    ? "Missed writes are not repaired automatically."
-    : "A stale product is repaired when a client reads it (read repair).";
-}
-
-/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
-function describeRepair({ config, health, facts }: StoryContext, { isAway = false } = {}): string {
-  if (health.total === 1) return "No other replica could take writes meanwhile.";
-  if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
-  if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
-  // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
-  const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
-  return !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
-    ? `No hint is waiting. ${describeBackgroundRepair(config)}`
-    : "Other replicas hold missed writes and deliver them later (hinted handoff).";
-}
-
-/** The story when some replicas are unavailable or some clients cannot write, while others still can. */
-function narrateDegradedCluster(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
-  const { health, facts, config } = context;
-  const { dead, alive, total } = health;
-  const cutOff = findMinorityReplicas(health);
-  const paused = alive.filter((replica) => !isResponsive(replica) && !cutOff.includes(replica));
-  const away = [...dead, ...paused, ...cutOff];
-  const [first] = away;
-  const isCutOff = first !== undefined && cutOff.includes(first);
-  const unable = outlooks.filter(({ canSave }) => !canSave);
-  const [failing] = unable;
-  if (first === undefined && failing === undefined) return undefined;
-  const old = isCutOff ? narrateStaleAnswer(context, first) : undefined;
-  if (old !== undefined) return old;
-  const words = formatList(
-    describeReplicaStates([dead, "down"], [paused, "paused"], [cutOff, describeSeparation(health, cutOff)]),
-  );
-  const back = first && suggestRecovery(context, first, isCutOff);
-  if (failing !== undefined) {
-    const shops = formatClientsByReplica(unable, facts.clients);
-    const home = facts.clients.find(({ clientId }) => clientId === failing.clientId)?.home;
-    const isAlone = away.length === 1 && unable.length === 1 && home === first?.replicaId;
-    return {
-      explains: "someFailures",
-      sentence: pickFittingHeadline(
-        isAlone
-          ? `${words}, and its client cannot write.`
-          : `${words === "" ? "" : `${words}. `}${shops} cannot write.`,
-        `${shops} cannot write.`,
-        "Some clients cannot write.",
-      ),
-      reason: explainWriteFailure(context, failing),
-      ...(back ??
-        suggestFix(health, (after) => assessClientAvailability(after, after.rules).every(({ canSave }) => canSave))),
-    };
-  }
-  const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
-  const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
-  // A client that rotates has no replica of its own to leave.
-  const moved = rotatesAllRequests(config) ? [] : outlooks.filter(({ asksElsewhere }) => asksElsewhere);
-  return {
-    explains: "someFailures",
-    sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),
-    reason:
-      describeExclusion([health]) ??
-      (moved.length > 0
-        ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
-        : config.writeQuorum < total
-          ? describeRepair(context, { isAway: true })
-          : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
-    ...back,
-  };
-}
-
-/** The story when replicas are missing writes and no background repair will deliver them soon. */
-function narrateDivergence(context: StoryContext): Story | undefined {
-  const { alive, config } = context.health;
-  const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
-  const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
-  const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
-  const rounds = isKept ? describeHintRounds(config) : undefined;
-  if (lacking.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
-    return undefined;
-  const lack = lacking.length === 1 ? "is missing" : "are missing";
-  const story = {
-    sentence: pickFittingHeadline(
-      `${formatReplicaNames(lacking)} ${lack} some writes.`,
-      `${capitalize(formatReplicaCount(lacking.length))} ${lack} some writes.`,
-    ),
-    reason: describeRepair(context),
-    question: "What if the replicas compared their data?",
-    step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
-  };
-  if (rounds !== undefined)
-    return {
-      sentence: story.sentence,
-      reason: `${rounds} A replica answers searches before its hints arrive.`,
-      ...suggestWaiting(context, "When do the replicas agree again?", "Watch the hints."),
-    };
-  const reason = describeDelayedRepair(config);
-  if (reason === undefined) return story;
-  const [question, step] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];
-  return {
-    sentence: story.sentence,
-    reason,
-    ...(step ? { question, step } : suggestWaiting(context, question, "Wait for a later round of repair.")),
-  };
-}
 
 /** The story after a lost write, until the next command. */
 function narrateLoss(context: StoryContext): Story | undefined {

@@ -10,7 +10,8 @@ import {
   type RollingRestartRequest,
   votersOf,
 } from "../../../model/protocol/membership/membership.ts";
-import { countVotesToElect, majorityQuorumOf, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { majorityQuorumOf, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { findLeaders, isConnected } from "../../store/clusterSelectors.ts";
 import { formatNames } from "../../store/format.ts";
 import { isVotingMember, listReplicaIds } from "../../store/membership/membershipView.ts";

@@ -7,12 +7,11 @@ import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import { mayHideWrite } from "../../../model/protocol/membership/membership.ts";
 import {
-  countRequiredReplicas,
-  countVotesToElect,
   type QuorumRules,
   quorumRulesAmong,
   restartRulesAmong,
 } from "../../../model/protocol/replication/quorumRules.ts";
+import { countRequiredReplicas, countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import { currentLeader, isConnected } from "../../store/clusterSelectors.ts";
 import { filterVoters, listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../../store/runState.ts";

@@ -5,7 +5,7 @@ import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterT
 import type { Rules } from "../../../model/protocol/config/config.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import type { MembershipRequest } from "../../../model/protocol/membership/membership.ts";
-import { countRequiredReplicas } from "../../../model/protocol/replication/quorumRules.ts";
+import { countRequiredReplicas } from "../../../model/protocol/replication/quorumSizes.ts";
 import { formatNames } from "../../store/format.ts";
 import { canVote, isResponsive } from "../clusterHealth.ts";
 import { createCommandButton, createKillButton, createMembershipButton, createRestartButton } from "../storyButtons.ts";

@@ -7,11 +7,8 @@ import {
   minimumInSync,
   replicasToAcknowledge,
 } from "../../../model/protocol/config/effectiveConfig.ts";
-import {
-  countVotesToElect,
-  keepsWritesOnFailover,
-  mayDropFollowers,
-} from "../../../model/protocol/replication/quorumRules.ts";
+import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect, keepsWritesOnFailover } from "../../../model/protocol/replication/quorumSizes.ts";
 import { spellQuantity } from "../storyPhrases.ts";
 
 export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];

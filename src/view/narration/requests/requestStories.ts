@@ -3,7 +3,7 @@
 import { nameOf } from "../../../base/ids.ts";
 import { after } from "../../../base/units.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config/config.ts";
-import type { MissedWrite } from "../../../model/protocol/frame.ts";
+import type { MissedWrite } from "../../../model/protocol/requests/clientFrame.ts";
 import type { UserSearchHit } from "../../../model/protocol/requests/receipt.ts";
 import { getElectionCandidate } from "../../store/events/electionEvents.ts";
 import { getEventImportance } from "../events/eventText.ts";

@@ -9,7 +9,7 @@ import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { RunConfig } from "../../../model/protocol/config/config.ts";
 import { healingTime } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../../model/protocol/frame.ts";
-import { countVotesToElect } from "../../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../../../model/protocol/replication/quorumSizes.ts";
 import type { MissingReplica, Rebuild } from "../../../model/protocol/shards/healing.ts";
 import { findControllerObstacle } from "../../../model/protocol/shards/healing.ts";
 import { placeMissingReplicas } from "../../../model/protocol/shards/placement.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { Verdict } from "../../../model/protocol/guarantees/verdict.ts";
-import { defaultQuorumSize, keepsWritesOnFailover } from "../../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize, keepsWritesOnFailover } from "../../../model/protocol/replication/quorumSizes.ts";
 import { formatCount, formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { classifyLosses } from "../../store/writes/lostWrites.ts";

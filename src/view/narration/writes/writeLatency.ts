@@ -1,7 +1,7 @@
 /** Compares the measured write latency before and after the last change to the run. */
 
 import { type Micros, ZERO } from "../../../base/units.ts";
-import type { WriteSample } from "../../../model/protocol/frame.ts";
+import type { WriteSample } from "../../../model/protocol/samples.ts";
 import type { ClientSummary } from "../../store/runState.ts";
 import type { StoryContext } from "../storyContext.ts";
 

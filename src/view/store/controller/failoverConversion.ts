@@ -1,7 +1,8 @@
 /** Gives a controller to a cluster that elects its leader. */
 import { later, micros } from "../../../base/units.ts";
 import { VOTING_RULES } from "../../../model/protocol/config/commandFeatures.ts";
-import { DEFAULT_RULES, type RunConfig } from "../../../model/protocol/config/config.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../model/protocol/config/defaults.ts";
 import { DEFAULT_CONTROLLER } from "../../../model/protocol/controller/controller.ts";
 
 /** The controller is at least as patient as the elections were. Options that only elections use return to their defaults. */

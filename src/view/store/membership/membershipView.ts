@@ -7,8 +7,9 @@ import { type Address, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import type { UserCommand } from "../../../model/protocol/commands.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config/config.ts";
 import { clusterOfSize } from "../../../model/protocol/config/effectiveConfig.ts";
-import type { Frame, MembershipFrame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { Frame, MembershipFrame } from "../../../model/protocol/frame.ts";
 import { initialMembers, type Members, type Membership } from "../../../model/protocol/membership/membership.ts";
+import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 
 interface HasMembership {
   readonly membership?: Membership | undefined;

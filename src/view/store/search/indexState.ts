@@ -2,7 +2,8 @@
 import { formatCount, plural } from "../../../base/formatText.ts";
 import { between, earlier, type Micros, micros, millis, seconds, toSeconds, ZERO } from "../../../base/units.ts";
 import { hasIndexOrRefresh, indexSettingsOf } from "../../../model/protocol/config/effectiveConfig.ts";
-import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 import type { IndexRebuild } from "../../../model/protocol/replication/step.ts";
 import { describeDuration } from "../format.ts";
 import { hasOpenQuestion, selectLessonProgress } from "../lessons/lessonProgress.ts";

@@ -13,9 +13,11 @@ import {
   mayWaitForRefresh,
   onlyLeaderAnswers,
 } from "../../../model/protocol/config/effectiveConfig.ts";
-import type { ClientFrame, ReadFacts, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { ReadFacts } from "../../../model/protocol/frame.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../../model/protocol/replication/quorumRules.ts";
+import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
+import type { ClientFrame } from "../../../model/protocol/requests/clientFrame.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
 import { describeDuration, formatNames } from "../format.ts";

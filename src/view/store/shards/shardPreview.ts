@@ -1,7 +1,7 @@
 /** Predicts the merged answer that a client would get now. Each shard answers as an unsharded cluster would. */
 
 import type { ClientId, ReplicaId } from "../../../base/ids.ts";
-import type { ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 import type { JudgedNeighbour } from "../../../model/protocol/search/searchComparison.ts";
 import { mergeNeighbours, mergeOutcomes } from "../../../model/protocol/shards/mergeRules.ts";
 import type { MergedItems, ShardComparison, ShardedComparison } from "../../../model/protocol/shards/shardSearch.ts";

@@ -6,12 +6,8 @@ import { parseRunDocument, serializeRunDocument } from "../../../../src/data/lin
 import { runToScenario } from "../../../../src/data/scenarios/exportScenario.ts";
 import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
-import {
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  MODEL_VERSION,
-  type WorkloadConfig,
-} from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type WorkloadConfig } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { compileTestScenario as scenarioFrom } from "../../../cli/scenarioHelpers.ts";
 
 const now = {

@@ -16,7 +16,8 @@ import {
 } from "../../../../src/data/scenarios/lessons/questionTemplates.ts";
 import { planScenes } from "../../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { Measure, Scene } from "../../../../src/model/protocol/lessons/lessonScenes.ts";
 
 const config = defaultRun(47);

@@ -1,7 +1,7 @@
 // The default delay before a client hedges a read.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { compileTestScenario } from "../../../cli/scenarioHelpers.ts";
 
 function hedgeDelay(parts: object): number {

@@ -8,7 +8,8 @@ import { inputsDigest, runToScenario, scenarioToInputs } from "../../../../src/d
 import { parseScenarioText } from "../../../../src/data/scenarios/parsing/scenarioText.ts";
 import { compileScenario } from "../../../../src/data/scenarios/scenario.ts";
 import { isDisconnected } from "../../../../src/model/network/network.ts";
-import { DEFAULT_CLUSTER, DEFAULT_INDEX, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_INDEX } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { readScenario } from "../../../support/scenarioText.ts";

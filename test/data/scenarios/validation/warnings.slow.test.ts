@@ -1,7 +1,8 @@
 // Misleading scenarios produce warnings, and others do not.
 import { beforeAll, describe, expect, it } from "vitest";
 import { RULE_NAMES } from "../../../../src/data/scenarios/parsing/modelNames.ts";
-import { DEFAULT_RULES, type Rules } from "../../../../src/model/protocol/config/config.ts";
+import type { Rules } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../../src/model/protocol/config/defaults.ts";
 import { runParts } from "./warningsHelpers.ts";
 
 describe("an option of Raft in a leaderless cluster", () => {

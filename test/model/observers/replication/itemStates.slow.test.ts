@@ -13,7 +13,7 @@ import { ItemLedger } from "../../../../src/model/observers/replication/itemStat
 import { mirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
 import { recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions, type Item, type Version } from "../../../../src/model/protocol/item.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,

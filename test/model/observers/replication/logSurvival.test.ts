@@ -5,7 +5,7 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { liveLeader } from "../../../../src/model/cluster/world.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { createSurvivalTest, findContenders } from "../../../../src/model/observers/replication/logSurvival.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { logEnd } from "../../../../src/model/replica/log.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";

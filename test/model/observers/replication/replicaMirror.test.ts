@@ -11,7 +11,7 @@ import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import type { ReplicaMirror } from "../../../../src/model/observers/replication/mirrorInterface.ts";
 import { mirrorOf, tryMirrorOf } from "../../../../src/model/observers/replication/replicaMirror.ts";
 import { recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { LOG_CAPACITY } from "../../../../src/model/protocol/replication/log.ts";
 import { caseCount, isLongSuite } from "../../../support/cases.ts";
 import { dataChurnConfig, runWithDataChurn } from "../../../support/dataChurnRun.ts";

@@ -8,12 +8,8 @@ import { combineObservers } from "../../../../src/model/observers/combineObserve
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { AvailabilityMeter } from "../../../../src/model/observers/requests/availability.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  defaultRun,
-  type ReplicationMode,
-} from "../../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig, ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 

@@ -11,7 +11,7 @@ import { copyRun } from "../../../../src/model/history/copyRun.ts";
 import { combineObservers, type Observer } from "../../../../src/model/observers/combineObservers.ts";
 import { monitorOf, PAGE_MONITORING } from "../../../../src/model/observers/monitor.ts";
 import { ReadQuality } from "../../../../src/model/observers/search/readQuality.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { SearchQualityCounts } from "../../../../src/model/protocol/frame.ts";
 import { compareVersions, isWrite, type Neighbour, type Version } from "../../../../src/model/protocol/item.ts";
 import type { ReadQuery } from "../../../../src/model/protocol/network/messages.ts";

@@ -8,7 +8,7 @@ import { loadBuiltInScenario } from "../../../../src/data/scenarios/loadBuiltIn.
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import type { MissedWrite } from "../../../../src/model/protocol/frame.ts";
+import type { MissedWrite } from "../../../../src/model/protocol/requests/clientFrame.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 

@@ -8,7 +8,7 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { copyRun } from "../../../../src/model/history/copyRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { PROBE_QUERIES, recallNow } from "../../../../src/model/observers/search/recallProbe.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { DatasetContent } from "../../../../src/model/protocol/dataset.ts";
 import { compareVersions, type Item } from "../../../../src/model/protocol/item.ts";
 import { createEmbedding, unitVector } from "../../../../src/model/vector/embedding.ts";

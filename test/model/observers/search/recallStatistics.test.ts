@@ -8,7 +8,7 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { RecallProbe } from "../../../../src/model/observers/search/recallStatistics.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 
 it("throws with the time and seed if a replica's store differs from its log", () => {

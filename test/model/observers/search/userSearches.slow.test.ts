@@ -8,7 +8,8 @@ import { embedQuery } from "../../../../src/data/datasets/embedQuery.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { listUserSearches } from "../../../../src/model/observers/search/userSearches.ts";
-import { type ClusterConfig, defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";
 

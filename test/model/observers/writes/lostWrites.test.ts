@@ -11,7 +11,7 @@ import { itemsWritten, writesAbsentFrom } from "../../../../src/model/observers/
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { describeLostWrites } from "../../../../src/model/observers/writes/describeLosses.ts";
 import { holdersOf, unsettledWrites } from "../../../../src/model/observers/writes/writeDurability.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions, type Version } from "../../../../src/model/protocol/item.ts";
 import type { StepRecord } from "../../../../src/model/protocol/replication/replicaWork.ts";
 import { caseCount } from "../../../support/cases.ts";

@@ -6,7 +6,7 @@ import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { combineObservers } from "../../../../src/model/observers/combineObservers.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { addFailures, countFailures, NO_FAILURES } from "../../../../src/model/protocol/requests/requests.ts";
 import { extractFrameState } from "../../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";

@@ -10,7 +10,7 @@ import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { hasEntry } from "../../../../src/model/observers/replication/logSurvival.ts";
 import { computeLosses, missingWrites } from "../../../../src/model/observers/writes/lostWrites.ts";
 import { buildStrandedPart, listStrandedWrites } from "../../../../src/model/observers/writes/strandedWrites.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { logEnd } from "../../../../src/model/replica/log.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 import { withMonitor } from "../../../support/withMonitor.ts";

@@ -13,7 +13,7 @@ import {
   recordAcknowledgedWrite,
   unsettledAt,
 } from "../../../../src/model/observers/writes/writeDurability.ts";
-import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import type { Disk, DiskChange, Snapshot } from "../../../../src/model/protocol/replication/log.ts";
 import { createDisk } from "../../../../src/model/replica/state.ts";
 import { anEntry, anItem, aSnapshot, put } from "../../../support/replicaBuilders.ts";

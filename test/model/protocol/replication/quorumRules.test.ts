@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import {
   canSustainWrites,
-  countRequiredReplicas,
   meetsQuorum,
   quorumRulesOf,
   tallyQuorum,
 } from "../../../../src/model/protocol/replication/quorumRules.ts";
+import { countRequiredReplicas } from "../../../../src/model/protocol/replication/quorumSizes.ts";
 import { caseCount, isLongSuite } from "../../../support/cases.ts";
 import { r1, r2, r3, r4, r5 } from "../../../support/frameBuilders.ts";
 import {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { micros, millis, ZERO } from "../../../../src/base/units.ts";
-import { DEFAULT_INDEX } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_INDEX } from "../../../../src/model/protocol/config/defaults.ts";
 import { defaultVisitTime, searchTime } from "../../../../src/model/protocol/search/searchTime.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];

@@ -4,7 +4,8 @@ import { present } from "../../../../src/base/assert.ts";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { nextBetween, rngStream } from "../../../../src/base/rng.ts";
 import { millis } from "../../../../src/base/units.ts";
-import { defaultRun, type LinkOverride, type RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import type { LinkOverride, RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RegionRoundTrip } from "../../../../src/model/protocol/network/roundTrips.ts";
 import {
   centreOf,

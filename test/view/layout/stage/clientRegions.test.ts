@@ -3,7 +3,7 @@ import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
-import { defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { buildStageInput } from "../../../../src/view/layout/stage/stageInput.ts";
 import { createIsolateRegionButton } from "../../../../src/view/narration/storyButtons.ts";
 import { listIsolateCommands } from "../../../../src/view/store/faults/regionCommands.ts";

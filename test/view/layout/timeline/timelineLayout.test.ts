@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatClock, formatTime } from "../../../../src/base/formatTime.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import type { LagSample } from "../../../../src/model/protocol/frame.ts";
+import type { LagSample } from "../../../../src/model/protocol/samples.ts";
 import {
   highestReplicaValue,
   indicesBetween,

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { micros, millis, seconds } from "../../../../src/base/units.ts";
-import type { WriteSample } from "../../../../src/model/protocol/frame.ts";
+import type { WriteSample } from "../../../../src/model/protocol/samples.ts";
 import { bucketAt, bucketLength, bucketsBetween } from "../../../../src/view/layout/timeline/writeBuckets.ts";
 
 function aWrite(askedAt: number, latency: number, outcome: WriteSample["outcome"] = "acknowledged"): WriteSample {

@@ -3,12 +3,8 @@ import { type Address, replicaId } from "../../../../src/base/ids.ts";
 import { between, micros, millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-} from "../../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
 import { findReelectionTime } from "../../../../src/model/protocol/controller/controllerMembers.ts";
 import type { Story, StoryButton } from "../../../../src/view/narration/selectStory.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { millis } from "../../../../src/base/units.ts";
 import type { Setting, SkippedScriptStep } from "../../../../src/model/protocol/commands.ts";
-import { DEFAULT_NETWORK } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../../src/model/protocol/config/defaults.ts";
 import { describeSkippedStep } from "../../../../src/view/narration/events/skippedStepText.ts";
 
 const { quality } = DEFAULT_NETWORK;

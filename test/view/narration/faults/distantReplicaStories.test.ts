@@ -6,12 +6,8 @@ import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.t
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type ReplicationMode,
-} from "../../../../src/model/protocol/config/config.ts";
+import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";

@@ -3,13 +3,13 @@ import { expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
+import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
 import {
-  type ClusterConfig,
   DEFAULT_CLUSTER,
   DEFAULT_RULES,
   DEFAULT_WORKLOAD,
   defaultRun,
-} from "../../../../src/model/protocol/config/config.ts";
+} from "../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../src/model/protocol/shards/shards.ts";
 import { selectLossFigures } from "../../../../src/view/store/writes/lostWrites.ts";
 import { NarratedRun } from "../../../support/narratedRun.ts";

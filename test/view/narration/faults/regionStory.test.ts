@@ -1,6 +1,7 @@
 // The story of a healthy multi-region cluster reflects its latencies and write quorum.
 import { describe, expect, it } from "vitest";
-import { defaultRun, type RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import type { RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";

@@ -5,7 +5,7 @@ import { clientId, majorityOf, replicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { type ConflictRule, DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import { regionStories } from "../../../../src/view/narration/lazyStories.ts";
 import { isLongSuite } from "../../../support/cases.ts";

@@ -4,7 +4,8 @@ import { type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { nextChance, type RngState } from "../../../../src/base/rng.ts";
 import { millis } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER, DEFAULT_RULES } from "../../../../src/model/protocol/config/config.ts";
+import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_RULES } from "../../../../src/model/protocol/config/defaults.ts";
 import { pick } from "../../../support/chaos.ts";
 import { LEADER_BASED_CLAIMS } from "../../../support/leaderBasedClaims.ts";
 import {

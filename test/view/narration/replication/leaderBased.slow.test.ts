@@ -7,13 +7,8 @@ import { nextBelow, nextChance, type RngState } from "../../../../src/base/rng.t
 import { millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command, RandomFaultPlan } from "../../../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_WORKLOAD,
-  defaultRun,
-  type ReplicationMode,
-  type Rules,
-} from "../../../../src/model/protocol/config/config.ts";
+import type { ReplicationMode, Rules } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { regionStories } from "../../../../src/view/narration/lazyStories.ts";
 import type { Story, StoryButton } from "../../../../src/view/narration/selectStory.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";

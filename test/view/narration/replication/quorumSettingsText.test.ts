@@ -1,6 +1,6 @@
 // Captions show the effective W, and say when R has no effect.
 import { expect, it } from "vitest";
-import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { describeQuorumSettings } from "../../../../src/view/narration/replication/quorumSettingsText.ts";
 
 it.each([

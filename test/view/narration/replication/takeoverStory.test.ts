@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { DEFAULT_CLUSTER, defaultRun } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards/shards.ts";
 import { formatStory } from "../../../support/controllerClaims.ts";
 import { NarratedRun } from "../../../support/narratedRun.ts";

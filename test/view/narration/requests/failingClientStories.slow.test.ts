@@ -4,14 +4,14 @@ import { present } from "../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
+import type { ClusterConfig } from "../../../../src/model/protocol/config/config.ts";
 import {
-  type ClusterConfig,
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
   DEFAULT_WORKLOAD,
   defaultRun,
   FIRST_SEED,
-} from "../../../../src/model/protocol/config/config.ts";
+} from "../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../src/model/protocol/shards/shards.ts";
 import { getFailedKind } from "../../../support/failingClientClaims.ts";
 import { c1, r1, r3 } from "../../../support/frames.ts";

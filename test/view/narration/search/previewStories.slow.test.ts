@@ -9,12 +9,8 @@ import { compareSearch, type SearchableRun } from "../../../../src/host/searchCo
 import { readTarget } from "../../../../src/model/client/state.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  kindOfCluster,
-} from "../../../../src/model/protocol/config/config.ts";
+import { kindOfCluster } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions } from "../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../src/model/protocol/search/searchComparison.ts";
 import { narratePreview, type PreviewContext } from "../../../../src/view/narration/search/previewStories.ts";

@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { after, seconds } from "../../../../src/base/units.ts";
-import { DEFAULT_CLUSTER, kindOfCluster, type ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import { kindOfCluster, type ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { shardName } from "../../../../src/model/protocol/shards/shards.ts";
 import type { ShardedRun } from "../../../../src/model/shards/shardedRun.ts";
 import { predictOutage } from "../../../../src/view/narration/shards/shardAvailability.ts";

@@ -4,7 +4,7 @@ import { present } from "../../../../src/base/assert.ts";
 import { replicaId as m, slotOf } from "../../../../src/base/ids.ts";
 import { after, seconds } from "../../../../src/base/units.ts";
 import { committedMembers } from "../../../../src/model/cluster/membership.ts";
-import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { type ShardsConfig, shardName } from "../../../../src/model/protocol/shards/shards.ts";
 import type { ShardedRun } from "../../../../src/model/shards/shardedRun.ts";
 import { planRebalance } from "../../../../src/view/narration/shards/rebalancePlan.ts";

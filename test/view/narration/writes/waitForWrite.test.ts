@@ -5,12 +5,8 @@ import { clientId, type ReplicaId } from "../../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { after, type Micros, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
-import {
-  DEFAULT_CLUSTER,
-  DEFAULT_NETWORK,
-  DEFAULT_WORKLOAD,
-  type ReplicationMode,
-} from "../../../../src/model/protocol/config/config.ts";
+import type { ReplicationMode } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";

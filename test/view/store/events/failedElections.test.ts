@@ -6,7 +6,7 @@ import { nextBelow, rngStream, Stream } from "../../../../src/base/rng.ts";
 import { after, millis, seconds } from "../../../../src/base/units.ts";
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
 import { getEventImportance } from "../../../../src/view/narration/events/eventText.ts";
 import {

@@ -7,7 +7,8 @@ import { toRecordedCommand } from "../../../../src/model/cluster/commandTargets.
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { replay } from "../../../../src/model/history/replay.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION, type RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION, type RunConfig } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";

@@ -1,7 +1,8 @@
 // Adding, moving and deleting scenes in a lesson draft, and reporting missing texts.
 import { expect, it } from "vitest";
 import { micros, seconds } from "../../../../src/base/units.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { SceneQuestion } from "../../../../src/model/protocol/lessons/lessonScenes.ts";
 import {
   createLessonDraft,

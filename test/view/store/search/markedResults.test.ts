@@ -19,7 +19,7 @@ import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { monitorOf } from "../../../../src/model/observers/monitor.ts";
 import { computeLosses } from "../../../../src/model/observers/writes/lostWrites.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../../src/model/protocol/config/defaults.ts";
 import { compareVersions, type Item } from "../../../../src/model/protocol/item.ts";
 import type { SearchComparison } from "../../../../src/model/protocol/search/searchComparison.ts";
 import { getProductNote } from "../../../../src/view/narration/search/productNotes.ts";

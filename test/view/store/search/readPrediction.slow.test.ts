@@ -12,9 +12,11 @@ import { InlineRun, type Stepping } from "../../../../src/model/cluster/inlineRu
 import { hasLog } from "../../../../src/model/cluster/replicaRuntime.ts";
 import { buildFrame } from "../../../../src/model/observers/buildFrame.ts";
 import type { Command } from "../../../../src/model/protocol/commands.ts";
-import { DEFAULT_WORKLOAD, defaultRun, type ReadPolicy } from "../../../../src/model/protocol/config/config.ts";
-import type { ClientFrame, Frame } from "../../../../src/model/protocol/frame.ts";
+import type { ReadPolicy } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
+import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { DEFAULT_LEADERLESS } from "../../../../src/model/protocol/leaderless/leaderless.ts";
+import type { ClientFrame } from "../../../../src/model/protocol/requests/clientFrame.ts";
 import { step } from "../../../../src/model/replica/step.ts";
 import { predictRead } from "../../../../src/view/store/search/readPrediction.ts";
 import { caseCount } from "../../../support/cases.ts";

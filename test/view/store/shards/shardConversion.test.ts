@@ -3,7 +3,8 @@ import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import {
   convertToSharded,
   convertToUnsharded,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
-import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { machineAt } from "../../../../src/model/protocol/shards/shards.ts";
 import { planRebalance } from "../../../../src/view/narration/shards/rebalancePlan.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { term } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events/events.ts";
-import type { LagSample, WriteSample } from "../../../../src/model/protocol/frame.ts";
+import type { LagSample, WriteSample } from "../../../../src/model/protocol/samples.ts";
 import type { LaneSeries } from "../../../../src/view/store/runState.ts";
 import {
   appendLanes,

@@ -2,7 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Micros, seconds } from "../../../../src/base/units.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
 import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import { formatBranchName } from "../../../../src/view/narration/events/commandText.ts";
 import { FIRST_BRANCH } from "../../../../src/view/store/timeline/branch.ts";

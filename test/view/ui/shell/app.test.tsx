@@ -3,7 +3,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it, vi } from "vitest";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../src/model/protocol/config/defaults.ts";
 import { describeKeyEvents } from "../../../../src/view/ui/shell/notices/eventAnnouncements.ts";
 import { findKeyEventsSince, joinAnnouncement } from "../../../../src/view/ui/shell/notices/LiveRegion.tsx";
 import { submitReplicaCount } from "../../../support/clusterForm.ts";

@@ -1,6 +1,7 @@
 /** What the stage needs in order to show a followed item. `../following` implements it, and is loaded lazily. */
 import type { ReplicaId } from "../../../../base/ids.ts";
-import type { ClientFrame, Frame } from "../../../../model/protocol/frame.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ClientFrame } from "../../../../model/protocol/requests/clientFrame.ts";
 import type { StageLayout } from "../../../layout/stage/stageLayout.ts";
 import type { DisplayVariant, StageScope } from "../../../layout/stage/stageSizes.ts";
 import type { ClientSummary } from "./clientFigure.ts";

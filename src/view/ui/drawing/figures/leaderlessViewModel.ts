@@ -5,14 +5,9 @@ import { isReplica, type ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { FollowedItem } from "../../../../model/protocol/following/followedItem.ts";
-import type {
-  Frame,
-  ItemStatus,
-  LeaderlessFrame,
-  ReplicaFrame,
-  WrittenItem,
-} from "../../../../model/protocol/frame.ts";
+import type { Frame, WrittenItem } from "../../../../model/protocol/frame.ts";
 import { leaderlessThreshold } from "../../../../model/protocol/replication/quorumRules.ts";
+import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";

@@ -7,7 +7,7 @@
  * applied entry, a digit at the start of each term and a zigzag where indices are skipped.
  */
 import type { LogIndex } from "../../../../base/ids.ts";
-import type { LogCell } from "../../../../model/protocol/frame.ts";
+import type { LogCell } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { clampBetween } from "../../../layout/geometry.ts";
 import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../../layout/stage/logCells.ts";
 import { MIN_DIGIT_WIDTH, type StageSizes } from "../../../layout/stage/stageSizes.ts";

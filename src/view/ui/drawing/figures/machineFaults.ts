@@ -1,6 +1,6 @@
 /** Labels and icons for the faults of a replica's machine, used by the stage, menus and screen readers. */
 import { type Micros, micros, ZERO } from "../../../../base/units.ts";
-import type { ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions } from "../../../../model/protocol/replication/step.ts";
 import { describeDuration, formatPercent } from "../../../store/format.ts";
 

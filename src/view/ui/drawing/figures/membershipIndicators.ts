@@ -1,7 +1,8 @@
 /** Derives the stage's membership indicators: a learner's catch-up progress, and which voters respond to a leader. */
 
-import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
 import { majorityQuorumOf } from "../../../../model/protocol/replication/quorumRules.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { FollowerStatus } from "../../../../model/protocol/replication/step.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatCount } from "../../../store/format.ts";

@@ -5,7 +5,8 @@
 import { plural } from "../../../../base/formatText.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { micros, seconds } from "../../../../base/units.ts";
-import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
 import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";

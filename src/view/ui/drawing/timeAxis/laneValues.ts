@@ -3,7 +3,8 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { type Micros, micros } from "../../../../base/units.ts";
-import type { Leadership, WriteSample } from "../../../../model/protocol/frame.ts";
+import type { Leadership } from "../../../../model/protocol/frame.ts";
+import type { WriteSample } from "../../../../model/protocol/samples.ts";
 import {
   highestReplicaValue,
   lastSampleAt,

@@ -7,11 +7,8 @@ import { minFollowersOf } from "../../../../model/protocol/config/effectiveConfi
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../model/protocol/controller/controllerMembers.ts";
 import { supposeController } from "../../../../model/protocol/controller/controllerPrediction.ts";
-import {
-  countGuaranteedCopies,
-  mayDropFollowers,
-  quorumRulesAmong,
-} from "../../../../model/protocol/replication/quorumRules.ts";
+import { mayDropFollowers, quorumRulesAmong } from "../../../../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatStageNames } from "../../../narration/storyPhrases.ts";
 import { findLeaders } from "../../../store/clusterSelectors.ts";

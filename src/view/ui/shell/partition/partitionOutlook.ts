@@ -9,13 +9,12 @@ import { supposeController, supposeMetadata } from "../../../../model/protocol/c
 import type { ShardFrame } from "../../../../model/protocol/frame.ts";
 import {
   canSustainWrites,
-  countGuaranteedCopies,
-  countVotesToElect,
   mayDegrade,
   meetsQuorum,
   type QuorumRules,
   quorumRulesAmong,
 } from "../../../../model/protocol/replication/quorumRules.ts";
+import { countGuaranteedCopies, countVotesToElect } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatReplicaNames, formatStageNames } from "../../../narration/storyPhrases.ts";

@@ -4,7 +4,7 @@ import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../../..
 import type { Region } from "../../../../model/protocol/config/config.ts";
 import type { ControllerFrame } from "../../../../model/protocol/controller/controller.ts";
 import { listOwnMembers } from "../../../../model/protocol/controller/controllerMembers.ts";
-import { countVotesToElect } from "../../../../model/protocol/replication/quorumRules.ts";
+import { countVotesToElect } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { currentLeader, isClientInRegion } from "../../../store/clusterSelectors.ts";
 import { filterVoters } from "../../../store/membership/membershipView.ts";

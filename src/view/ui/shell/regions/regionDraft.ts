@@ -6,13 +6,8 @@ import { buildRunConfig, regionPairKey } from "../../../../data/scenarios/config
 import { explicitLinkQuality, network as networkForm } from "../../../../data/scenarios/config/networkSchema.ts";
 import { defaultHedgeDelay } from "../../../../data/scenarios/overload/hedgeDelay.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION } from "../../../../data/scenarios/schema.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_NETWORK,
-  type LinkQuality,
-  type Region,
-  type RunConfig,
-} from "../../../../model/protocol/config/config.ts";
+import type { ClusterConfig, LinkQuality, Region, RunConfig } from "../../../../model/protocol/config/config.ts";
+import { DEFAULT_NETWORK } from "../../../../model/protocol/config/defaults.ts";
 import { suggestTimings } from "../../../../model/protocol/config/timeouts.ts";
 import { meanLatency } from "../../../../model/protocol/network/latency.ts";
 import { regionRoundTrips } from "../../../../model/protocol/network/roundTrips.ts";

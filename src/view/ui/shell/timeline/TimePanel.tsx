@@ -2,7 +2,7 @@
 import "./foot.css";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
-import type { RecallSample } from "../../../../model/protocol/frame.ts";
+import type { RecallSample } from "../../../../model/protocol/samples.ts";
 import type { AxisSize } from "../../../layout/timeline/timelineRows.ts";
 import { INITIAL_TIME_VIEW, timeViewForSpeed } from "../../../layout/timeline/timeWindow.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import { plural } from "../../../../base/formatText.ts";
 import { seconds } from "../../../../base/units.ts";
-import type { LagSample } from "../../../../model/protocol/frame.ts";
+import type { LagSample } from "../../../../model/protocol/samples.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/timeline/laneColumns.ts";
 import { lagAxisMax, queueAxisMax } from "../../../layout/timeline/laneScales.ts";
 import { formatDuration } from "../../../layout/timeline/timeFormat.ts";

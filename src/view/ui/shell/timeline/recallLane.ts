@@ -1,5 +1,5 @@
 /** The lane of search recall on the timeline: a thin line for every replica, and a thick one for the lowest recall. */
-import type { RecallSample } from "../../../../model/protocol/frame.ts";
+import type { RecallSample } from "../../../../model/protocol/samples.ts";
 import { columnBefore, downsampleToColumns, extremeValue } from "../../../layout/timeline/laneColumns.ts";
 import { recallFloor } from "../../../layout/timeline/laneScales.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";

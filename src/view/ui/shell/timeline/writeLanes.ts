@@ -1,6 +1,6 @@
 /** The timeline's three write lanes: individual writes, latency percentiles and availability. */
 import { toMillis, toSeconds } from "../../../../base/units.ts";
-import type { WriteSample } from "../../../../model/protocol/frame.ts";
+import type { WriteSample } from "../../../../model/protocol/samples.ts";
 import type { LaneSource } from "../../../layout/timeline/laneColumns.ts";
 import { isUnacknowledged, latencyHeight, MAX_LATENCY, MIN_LATENCY } from "../../../layout/timeline/laneScales.ts";
 import type { AxisRow } from "../../../layout/timeline/timelineRows.ts";

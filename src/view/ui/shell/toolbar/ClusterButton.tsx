@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { plural } from "../../../../base/formatText.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import { waitsForR, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { SHORT_MODE_TITLES } from "../../../store/clusterKind.ts";
 import { lazyPopup, PopupButton } from "../../shared/controls/PopupButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

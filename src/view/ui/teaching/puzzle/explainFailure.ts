@@ -7,7 +7,7 @@ import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts
 import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { meetsRequirement, type Requirement } from "../../../../model/protocol/guarantees/requirement.ts";
 import type { Puzzle } from "../../../../model/protocol/lessons/puzzle.ts";
-import { keepsWritesOnFailover } from "../../../../model/protocol/replication/quorumRules.ts";
+import { keepsWritesOnFailover } from "../../../../model/protocol/replication/quorumSizes.ts";
 import {
   assessClusterHealth,
   type ClusterHealth,

@@ -4,7 +4,7 @@ import { type ComparedSettings, comparedSettingsOf } from "../../../../model/pro
 import { electsLeader, hasController, protocolOf } from "../../../../model/protocol/config/clusterTraits.ts";
 import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../../model/protocol/config/config.ts";
 import { effectiveReadPolicy, waitsForW } from "../../../../model/protocol/config/effectiveConfig.ts";
-import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumRules.ts";
+import { defaultQuorumSize } from "../../../../model/protocol/replication/quorumSizes.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { type ColumnChoice, rangeFromOne } from "./optionsByClusterKind.ts";
 

@@ -2,7 +2,8 @@
 
 import type { ReplicaId } from "../../../../base/ids.ts";
 import { getInSyncStatus } from "../../../../model/protocol/controller/inSyncStatus.ts";
-import type { Frame, ReplicaFrame, TermRange } from "../../../../model/protocol/frame.ts";
+import type { Frame } from "../../../../model/protocol/frame.ts";
+import type { ReplicaFrame, TermRange } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { Role } from "../../../../model/protocol/replication/step.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { findNextIndex } from "../../../store/replication/nextIndex.ts";

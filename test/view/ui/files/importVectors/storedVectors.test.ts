@@ -7,7 +7,8 @@ import {
   registerLoadedTable,
   unloadAllBut,
 } from "../../../../../src/data/datasets/loadedDatasets.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { storeVectors } from "../../../../../src/view/ui/files/importVectors/storedVectors.ts";
 import { openSavedRun } from "../../../../../src/view/ui/shell/share/openSavedRun.ts";
 import { RunSaver } from "../../../../../src/view/ui/shell/share/runSaver.ts";

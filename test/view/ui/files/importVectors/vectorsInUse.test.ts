@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { seconds } from "../../../../../src/base/units.ts";
 import { isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../../../../src/data/datasets/loadedDatasets.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import type { DatasetName } from "../../../../../src/model/protocol/dataset.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";

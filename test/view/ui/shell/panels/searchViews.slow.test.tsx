@@ -4,13 +4,14 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { logIndex, type ReplicaId, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import type { Frame, ReplicaFrame } from "../../../../../src/model/protocol/frame.ts";
+import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import {
   type Holdings,
   REPLICA_ITEM_STATES,
   type ReplicaItemState,
 } from "../../../../../src/model/protocol/replication/replicaContents.ts";
+import type { ReplicaFrame } from "../../../../../src/model/protocol/replication/replicaFrame.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
 import { openResult } from "../../../../../src/view/controllers/search.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";

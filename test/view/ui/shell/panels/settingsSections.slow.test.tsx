@@ -2,7 +2,8 @@
 import { act, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
-import { DEFAULT_RULES, type LinkQuality } from "../../../../../src/model/protocol/config/config.ts";
+import type { LinkQuality } from "../../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_RULES } from "../../../../../src/model/protocol/config/defaults.ts";
 import {
   summarizeLinks,
   summarizeNetwork,

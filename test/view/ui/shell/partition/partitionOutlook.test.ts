@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { clientId, replicaIds } from "../../../../../src/base/ids.ts";
 import type { ClusterConfig } from "../../../../../src/model/protocol/config/config.ts";
-import type { ReplicaFrame } from "../../../../../src/model/protocol/frame.ts";
 import {
   canSustainWrites,
   meetsQuorum,
   quorumRulesOf,
 } from "../../../../../src/model/protocol/replication/quorumRules.ts";
+import type { ReplicaFrame } from "../../../../../src/model/protocol/replication/replicaFrame.ts";
 import { extractFrameState } from "../../../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState, type ReplicaSummary } from "../../../../../src/view/store/runState.ts";
 import {

@@ -6,7 +6,7 @@ import { replicaId, replicaIds } from "../../../../../src/base/ids.ts";
 import { millis } from "../../../../../src/base/units.ts";
 import { runToScenario, scenarioToInputs } from "../../../../../src/data/scenarios/exportScenario.ts";
 import { InlineRun } from "../../../../../src/model/cluster/inlineRun.ts";
-import { defaultRun } from "../../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { AWS_REGIONS, pingBetween } from "../../../../../src/view/ui/shell/regions/awsRoundTrips.ts";
 import { PresetTable } from "../../../../../src/view/ui/shell/regions/PresetTable.tsx";

@@ -7,7 +7,8 @@ import { seconds, ZERO } from "../../../../../src/base/units.ts";
 import { linkFragment } from "../../../../../src/data/link/link.ts";
 import { markAllScripted } from "../../../../../src/data/scenarios/actions/scriptedCommands.ts";
 import { drillLinkFragment } from "../../../../../src/drill/drillLink.ts";
-import { firstPageRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { firstPageRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { DEFAULT_SHARDS } from "../../../../../src/model/protocol/shards/shards.ts";
 import { stripContentParams } from "../../../../../src/view/ui/shared/browser/pageUrl.ts";
 import {

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { term } from "../../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../../src/base/units.ts";
-import type { LagSample, RecallSample, WriteSample } from "../../../../../src/model/protocol/frame.ts";
+import type { LagSample, RecallSample, WriteSample } from "../../../../../src/model/protocol/samples.ts";
 import { buildLeaderIntervals } from "../../../../../src/view/layout/timeline/leaderIntervals.ts";
 import { LANES, layoutAxisRows } from "../../../../../src/view/layout/timeline/timelineRows.ts";
 import {

@@ -2,7 +2,7 @@
 import { screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { millis } from "../../../../../src/base/units.ts";
-import type { WriteSample } from "../../../../../src/model/protocol/frame.ts";
+import type { WriteSample } from "../../../../../src/model/protocol/samples.ts";
 import { TimePanel } from "../../../../../src/view/ui/shell/timeline/TimePanel.tsx";
 import { aConfig, r1, r2, r4 } from "../../../../support/frames.ts";
 import { leaderlessFive } from "../../../../support/leaderlessFrames.ts";

@@ -1,7 +1,7 @@
 // Tests the band that shows each write's coordinator in a leaderless cluster.
 import { describe, expect, it } from "vitest";
 import { millis, seconds } from "../../../../../src/base/units.ts";
-import type { WriteSample } from "../../../../../src/model/protocol/frame.ts";
+import type { WriteSample } from "../../../../../src/model/protocol/samples.ts";
 import { paintCoordinatorBand } from "../../../../../src/view/ui/shell/timeline/paintCoordinatorBand.ts";
 import { aConfig, r1, r2 } from "../../../../support/frames.ts";
 import { buildPaintData, NO_HISTORY, TEST_PALETTE } from "./axisFixtures.ts";

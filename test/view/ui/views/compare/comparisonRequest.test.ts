@@ -10,7 +10,8 @@ import {
   inEveryMode,
   type RunMeasures,
 } from "../../../../../src/model/protocol/comparison.ts";
-import { DEFAULT_CLUSTER, defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
 import {

@@ -14,12 +14,8 @@ import {
   inEveryMode,
   type RunMeasures,
 } from "../../../../../src/model/protocol/comparison.ts";
-import {
-  DEFAULT_CLUSTER,
-  defaultRun,
-  kindOfCluster,
-  MODEL_VERSION,
-} from "../../../../../src/model/protocol/config/config.ts";
+import { kindOfCluster, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER, defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";
 import {
   concludeRuns,

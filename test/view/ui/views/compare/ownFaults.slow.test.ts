@@ -9,7 +9,8 @@ import { RunComparer } from "../../../../../src/model/history/compareRuns.ts";
 import { replay } from "../../../../../src/model/history/replay.ts";
 import type { Command } from "../../../../../src/model/protocol/commands.ts";
 import { inEveryMode } from "../../../../../src/model/protocol/comparison.ts";
-import { defaultRun, MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
+import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
 import {
   buildSettingsComparison,
   defaultComparisonSpan,

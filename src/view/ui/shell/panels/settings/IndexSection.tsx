@@ -1,7 +1,8 @@
 /** Settings for exact or HNSW search, with a report of each replica's recall. */
 
 import { describeIndexMemory } from "../../../../../data/datasets/memoryEstimate.ts";
-import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
+import type { RunConfig, SearchIndexConfig } from "../../../../../model/protocol/config/config.ts";
+import { DEFAULT_INDEX } from "../../../../../model/protocol/config/defaults.ts";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
 import type {
   DivergentQuery,

@@ -4,12 +4,8 @@ import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { plural } from "../../../../../base/formatText.ts";
 import { featureOfRule } from "../../../../../model/protocol/config/commandFeatures.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_RULES,
-  type Rules,
-  TUTORIAL_RULES,
-} from "../../../../../model/protocol/config/config.ts";
+import type { ClusterConfig, Rules } from "../../../../../model/protocol/config/config.ts";
+import { DEFAULT_RULES, TUTORIAL_RULES } from "../../../../../model/protocol/config/defaults.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { labelRule } from "../../../../narration/events/commandText.ts";
 import { selectHasController } from "../../../../store/clusterKind.ts";

@@ -1,6 +1,7 @@
 /** The legend entries for leaderless clusters, and which of them a frame needs. */
 
-import type { Frame, ItemStatus } from "../../../../../model/protocol/frame.ts";
+import type { Frame } from "../../../../../model/protocol/frame.ts";
+import type { ItemStatus } from "../../../../../model/protocol/replication/replicaFrame.ts";
 import { coordinatorHue } from "../../../drawing/figures/coordinatorHues.ts";
 import type { ItemCell } from "../../../drawing/figures/itemShapes.ts";
 import { findWriteQuorum } from "../../../drawing/figures/leaderlessViewModel.ts";

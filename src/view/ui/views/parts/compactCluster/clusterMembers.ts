@@ -4,7 +4,8 @@ import { type Address, CONTROLLER } from "../../../../../base/ids.ts";
 import type { ControllerFrame } from "../../../../../model/protocol/controller/controller.ts";
 import { conditionOf } from "../../../../../model/protocol/controller/controllerMembers.ts";
 import { getInSyncStatus } from "../../../../../model/protocol/controller/inSyncStatus.ts";
-import type { Frame, ReplicaFrame, ShardedClusterFrame, ShardFrame } from "../../../../../model/protocol/frame.ts";
+import type { Frame, ShardedClusterFrame, ShardFrame } from "../../../../../model/protocol/frame.ts";
+import type { ReplicaFrame } from "../../../../../model/protocol/replication/replicaFrame.ts";
 import { machineName, shardName } from "../../../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import {

@@ -7,7 +7,7 @@ import { CONTROLLER, replicaId } from "../../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../../src/base/units.ts";
 import { presetNamed } from "../../../../../../src/data/databases/presets.ts";
 import { loadBuiltInScenario } from "../../../../../../src/data/scenarios/loadBuiltIn.ts";
-import { firstPageRun } from "../../../../../../src/model/protocol/config/config.ts";
+import { firstPageRun } from "../../../../../../src/model/protocol/config/defaults.ts";
 import { builtInToLoadedScenario } from "../../../../../../src/view/controllers/builtInScenario.ts";
 import { dispatchCommand } from "../../../../../../src/view/controllers/dispatchCommand.ts";
 import { setFailover } from "../../../../../../src/view/controllers/failoverSettings.ts";

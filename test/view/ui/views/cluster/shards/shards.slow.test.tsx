@@ -6,7 +6,7 @@ import { present } from "../../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../../src/base/units.ts";
 import { ItemLedger } from "../../../../../../src/model/observers/replication/itemStates.ts";
-import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/config.ts";
+import { DEFAULT_CLUSTER } from "../../../../../../src/model/protocol/config/defaults.ts";
 import {
   ACKNOWLEDGED_ITEM_STATES,
   INITIAL_HOLDINGS_CURSOR,

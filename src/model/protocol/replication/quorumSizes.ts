@@ -1,0 +1,66 @@
+/** How many replicas a configuration needs or guarantees. To test a particular set of replicas, use `quorumRules.ts`. */
+
+import { majorityOf } from "../../../base/ids.ts";
+import { electsLeader, hasController } from "../config/clusterTraits.ts";
+import type { ClusterConfig } from "../config/config.ts";
+import {
+  allowsUncleanElection,
+  asksBeforeWriting,
+  metadataOf,
+  minFollowersOf,
+  minimumInSync,
+  replicasToAcknowledge,
+  resizeQuorum,
+  scaleQuorum,
+  usesRegionalQuorums,
+} from "../config/effectiveConfig.ts";
+import { mayDegrade, mayDropFollowers } from "./quorumRules.ts";
+
+/** The default for W and R: the smallest size at which any two quorums overlap. */
+export function defaultQuorumSize(voters: number): number {
+  return majorityOf(voters);
+}
+
+/** How many of `voters` elect a leader or commit a membership change. To test a set of replicas, use the rules. */
+export function countVotesToElect(voters: number): number {
+  return majorityOf(voters);
+}
+
+/**
+ * The size to which `excludeAfter` can shrink W or R. A majority of the machines that vote on the metadata remains, but
+ * a shard or region may have few of them.
+ */
+export function findSmallestQuorum(config: ClusterConfig, size: number, voters = config.replicaCount): number {
+  const metadata = metadataOf(config);
+  if (metadata?.excludeAfter === undefined) return size;
+  const electorate = Math.min(voters, metadata.voters ?? voters);
+  const remaining = config.shard !== undefined || usesRegionalQuorums(config) ? 1 : majorityOf(electorate);
+  return resizeQuorum(config, size, voters, remaining);
+}
+
+/** The fewest replicas that an acknowledged write may be stored on. */
+export function countGuaranteedCopies(config: ClusterConfig, voters = config.replicaCount): number {
+  if (hasController(config)) return minimumInSync(config, voters);
+  return mayDegrade(config) ? 1 : findSmallestQuorum(config, replicasToAcknowledge(config, voters), voters);
+}
+
+/** True if every acknowledged write is on every possible new leader: on a majority, or on the whole in-sync set. */
+export function keepsWritesOnFailover(config: ClusterConfig): boolean {
+  if (hasController(config)) return !allowsUncleanElection(config) && !mayDropFollowers(config);
+  return countGuaranteedCopies(config) >= majorityOf(config.replicaCount);
+}
+
+/**
+ * How many connected voters keep writes going, even if the leader is not among them. With regional quorums, they must
+ * be in one region.
+ */
+export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
+  const copies = countGuaranteedCopies(config, voters);
+  if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
+  if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
+  const reads = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
+  // Any replica may be the next to fail, so those without a vote for the metadata add no tolerance.
+  const voting = Math.min(voters, config.metadata?.voters ?? voters);
+  const votes = metadataOf(config) && config.shard === undefined ? voters - voting + majorityOf(voting) : 0;
+  return Math.max(copies, findSmallestQuorum(config, reads, voters), votes);
+}

@@ -1,0 +1,107 @@
+/** Opens a request to several shards, for the workload or for a command. */
+
+import { present } from "../../base/assert.ts";
+import { embedUserVector } from "../client/userVectors.ts";
+import { takeNextOperation } from "../client/workload.ts";
+import { enqueueClientInput } from "../cluster/applyEffects.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import { findRetryableWrite } from "../cluster/world.ts";
+import { RunMonitor } from "../observers/monitor.ts";
+import type { Command, SelectorCommand } from "../protocol/commands.ts";
+import type { Embedding } from "../protocol/item.ts";
+import { beginAnswerCheck, findBestItems } from "./answerQuality.ts";
+import { listOmittedShards } from "./omittedShards.ts";
+import { chooseReplicas } from "./replicaSelection.ts";
+import {
+  countOpenInOtherShards,
+  findPart,
+  hashRequest,
+  openScatterRequest,
+  type ScatterRequest,
+} from "./scatterGather.ts";
+import { recordSearchStart } from "./shardedRequests.ts";
+import { pinItemToShard, shardsForRequest, surveyShards } from "./shardSelection.ts";
+import type { ShardedWorld } from "./state.ts";
+
+/** A sharded cluster that can send requests to its shards. */
+export interface DispatchWorld extends ShardedWorld {
+  readonly checksAnswers: boolean;
+}
+
+/** Sends the workload's next request to its shards. It enters the run hash only when it is passed to `settle` or `recordRequestStart`. */
+export function dispatchNextRequest(world: DispatchWorld): ScatterRequest {
+  const { workload, config, router } = world.state;
+  const { at, client, ask } = takeNextOperation(workload, config.workload);
+  const shards = shardsForRequest(world, ask);
+  if (ask.kind === "write" && ask.operation.kind === "put") {
+    pinItemToShard(world, { id: ask.operation.id, values: ask.operation.embedding.values });
+  }
+  if (ask.kind === "read") chooseReplicas(world, client, shards);
+  const openElsewhere = countOpenInOtherShards(router, client, shards);
+  const search = ask.kind === "read" && ask.question.kind === "search" ? ask.question : undefined;
+  const near = search && surveyShards(world, shards, search.query, search.k);
+  const omitted = search && listOmittedShards(world.state, client, at, shards);
+  for (const [place, shard] of shards.entries()) {
+    if (omitted?.includes(shard)) continue;
+    const openInOtherShards = openElsewhere[place] ?? 0;
+    enqueueClientInput(clusterOfShard(world, shard), client, { kind: "ask", ask, openInOtherShards }, at);
+  }
+  const question = { client, askedAt: at, isRead: ask.kind === "read", k: search?.k, near };
+  const request = openScatterRequest(router, question, shards);
+  if (search && omitted) omitParts(world, request, omitted, search.query, search.k);
+  return request;
+}
+
+/** Ends a search's parts in the `omitted` shards, and notes what they should have found. */
+function omitParts(
+  world: DispatchWorld,
+  request: ScatterRequest,
+  omitted: readonly number[],
+  query: Embedding,
+  k: number,
+): void {
+  for (const shard of omitted) {
+    const part = present(findPart(request, shard), "the part of an omitted shard");
+    const { monitor } = clusterOfShard(world, shard);
+    part.outcome = "omitted";
+    part.endedAt = request.askedAt;
+    if (world.checksAnswers && monitor instanceof RunMonitor) part.judged = beginAnswerCheck(monitor.truth, query, k);
+  }
+}
+
+export function recordCommandedRequest(
+  world: DispatchWorld,
+  command: Command | SelectorCommand,
+  asked: readonly number[],
+  omitted: readonly number[],
+): void {
+  const shards = [...asked, ...omitted].sort((a, b) => a - b);
+  const { router, now: askedAt } = world.state;
+  if (command.kind === "write") pinItemToShard(world, command.draft);
+  if (command.kind === "write" || command.kind === "search" || command.kind === "read") {
+    const search = command.kind === "search" ? command : undefined;
+    const query = search && embedUserVector(world.state, search.values);
+    const near = search && query && surveyShards(world, shards, query, search.k);
+    const question = { client: command.client, askedAt, isRead: command.kind !== "write", k: search?.k, near };
+    const request = openScatterRequest(router, { ...question, isCommanded: true }, shards);
+    if (search && query) {
+      omitParts(world, request, omitted, query, search.k);
+      world.state.commandedTruth = { number: request.number, best: findBestItems(world.clusters, query, search.k) };
+    }
+    recordRequestStart(world, request);
+  } else if (command.kind === "retry") {
+    const write = findRetryableWrite(clusterOfShard(world, shards[0] ?? 0), command.requestId);
+    if (write === undefined) return;
+    const question = { client: write.clientId, askedAt, isRead: false, k: undefined };
+    recordRequestStart(world, openScatterRequest(router, question, shards, command.requestId));
+  }
+}
+
+export function recordRequestStart(world: ShardedWorld, request: ScatterRequest): void {
+  hashRequest(world.state.hash, request);
+  if (request.k !== undefined) recordSearchStart(world.state, request);
+}
+
+export function clusterOfShard(world: ShardedWorld, shard: number): ClusterState {
+  return present(world.clusters[shard], "a shard");
+}

@@ -1,0 +1,75 @@
+/** Says how the replicas of a leaderless cluster get the writes that they missed. */
+
+import { capitalize } from "../../../base/formatText.ts";
+import { toSeconds, ZERO } from "../../../base/units.ts";
+import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { HINT_AFTER, type LeaderlessConfig } from "../../../model/protocol/leaderless/leaderless.ts";
+import { createCommandButton } from "../storyButtons.ts";
+import { offerSpeedUp, type StoryContext, suggestWaiting } from "../storyContext.ts";
+import { formatReplicaCount, formatReplicaNames, pickFittingHeadline } from "../storyPhrases.ts";
+import type { Story, StoryButton } from "../storyTypes.ts";
+import { describeDelayedRepair, describeHintRounds } from "./leaderlessSettingsText.ts";
+
+export function createSettingButton(
+  label: string,
+  { config }: StoryContext,
+  change: Partial<LeaderlessConfig>,
+): StoryButton {
+  return createCommandButton(label, { kind: "setLeaderless", settings: { ...leaderlessConfigOf(config), ...change } });
+}
+
+function describeBackgroundRepair(config: StoryContext["config"]): string {
+  const { antiEntropy, readRepair } = leaderlessConfigOf(config);
+  if (antiEntropy)
+    return describeDelayedRepair(config) ?? "The replicas periodically compare their data (anti-entropy).";
+  return readRepair === "off"
+    ? "Missed writes are not repaired automatically."
+    : "A stale product is repaired when a client reads it (read repair).";
+}
+
+/** Says how missed writes are repaired: by hinted handoff, anti-entropy, read repair or not at all. */
+export function describeRepair({ config, health, facts }: StoryContext, { isAway = false } = {}): string {
+  if (health.total === 1) return "No other replica could take writes meanwhile.";
+  if (!leaderlessConfigOf(config).hintedHandoff) return describeBackgroundRepair(config);
+  if (isAway) return "Other replicas keep new writes and deliver them later (hinted handoff).";
+  // No hint exists for a write that a replica confirmed and then lost, or whose hint has expired or is lost.
+  const isKept = facts.replicas.some(({ keeps }) => keeps.length > 0);
+  return !isKept && health.alive.some(({ lag }) => lag >= HINT_AFTER)
+    ? `No hint is waiting. ${describeBackgroundRepair(config)}`
+    : "Other replicas hold missed writes and deliver them later (hinted handoff).";
+}
+
+/** The story when replicas are missing writes and no background repair will deliver them soon. */
+export function narrateDivergence(context: StoryContext): Story | undefined {
+  const { alive, config } = context.health;
+  const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
+  const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
+  const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
+  const rounds = isKept ? describeHintRounds(config) : undefined;
+  if (lacking.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
+    return undefined;
+  const lack = lacking.length === 1 ? "is missing" : "are missing";
+  const story = {
+    sentence: pickFittingHeadline(
+      `${formatReplicaNames(lacking)} ${lack} some writes.`,
+      `${capitalize(formatReplicaCount(lacking.length))} ${lack} some writes.`,
+    ),
+    reason: describeRepair(context),
+    question: "What if the replicas compared their data?",
+    step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
+  };
+  if (rounds !== undefined)
+    return {
+      sentence: story.sentence,
+      reason: `${rounds} A replica answers searches before its hints arrive.`,
+      ...suggestWaiting(context, "When do the replicas agree again?", "Watch the hints."),
+    };
+  const reason = describeDelayedRepair(config);
+  if (reason === undefined) return story;
+  const [question, step] = ["When do the replicas agree again?", offerSpeedUp(context, toSeconds(repairDelay))];
+  return {
+    sentence: story.sentence,
+    reason,
+    ...(step ? { question, step } : suggestWaiting(context, question, "Wait for a later round of repair.")),
+  };
+}
