@@ -221,8 +221,8 @@ test("at real speed, a link's next message can be delayed from its menu", { tag:
   await page.getByRole("button", { name: /^link r1 to r2/ }).focus();
   await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Next message r1 → r2" }).click();
-  await page.getByRole("menuitem", { name: "Delay by 1.0 s" }).click();
-  await expect((await events(page)).filter({ hasText: "You delayed a message by 1.0 s" })).toHaveCount(1);
+  await page.getByRole("menuitem", { name: "Delay by 1 s" }).click();
+  await expect((await events(page)).filter({ hasText: "You delayed a message by 1 s" })).toHaveCount(1);
 });
 
 test("one direction of a link gets its own latency distribution and is shown as slow", { tag: "@long" }, async ({
@@ -267,7 +267,7 @@ test("random faults kill replicas repeatedly and can be stopped from their badge
   await dialog.getByRole("textbox", { name: "Every" }).fill("2");
   await dialog.getByRole("textbox", { name: "Duration" }).fill("0.5");
   await dialog.getByRole("button", { name: "Start" }).click();
-  const tag = page.getByRole("button", { name: /^Stop random faults, \d+ so far: kill a replica every 2\.0 s/ });
+  const tag = page.getByRole("button", { name: /^Stop random faults, \d+ so far: kill a replica every 2 s/ });
   await expect(tag).toBeVisible();
   await seekAndWait(page, 8.9);
   await expect(page.getByRole("button", { name: /^Stop random faults, 2 so far/ })).toBeVisible();

@@ -53,7 +53,7 @@ test("computing a week-long run shows progress, keeps the page responsive and ca
   await page.keyboard.press("l");
   await page.getByRole("button", { name: "Start: Electing a stale replica" }).click();
   const card = page.getByRole("region", { name: "Computing a run" });
-  await expect(card).toContainText(/of 167:59 h/);
+  await expect(card).toContainText(/of 7 days/);
   await expect(await openPanel(page, "Settings")).toBeVisible();
   await card.getByRole("button", { name: "Cancel" }).click();
   await expect(card).toHaveCount(0);
@@ -73,7 +73,7 @@ test("a scenario in the URL is computed immediately, and cancelling opens the de
 }, async ({ page }) => {
   await page.goto("./?scenario=week-old-leader");
   const card = page.getByRole("region", { name: "Computing a run" });
-  await expect(card).toContainText(/of 167:59 h/);
+  await expect(card).toContainText(/of 7 days/);
   // The default run must not start playing in the meantime.
   await expect(page.getByRole("heading", { name: "This run is being computed." })).toBeVisible();
   await expect(clock(page)).toBeHidden();

@@ -40,7 +40,7 @@ test("a presented stage has 24 px labels, with lag and queue in place of the rol
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`./?present=1#${createPausedLink(inputs, seconds(6))}`);
   const card = replica(page, "r3").locator(".stage-card");
-  await expect(card).toHaveText(/^lag \d\.\d s\s+queue \d+$/, { useInnerText: true });
+  await expect(card).toHaveText(/^lag \d(\.\d)? s\s+queue \d+$/, { useInnerText: true });
   const measureFont = (label: HTMLElement): number =>
     (Number.parseFloat(getComputedStyle(label).fontSize) * label.getBoundingClientRect().height) / label.offsetHeight;
   await expect.poll(() => card.locator(".stage-backlog").evaluate(measureFont)).toBeCloseTo(24, 1);

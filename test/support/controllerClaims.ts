@@ -10,7 +10,7 @@ import { silenceLimitOf } from "../../src/model/protocol/config/effectiveConfig.
 import type { ClusterEvent } from "../../src/model/protocol/events/events.ts";
 import type { Story } from "../../src/view/narration/storyTypes.ts";
 import { findSkipTarget } from "../../src/view/store/controller/countdowns.ts";
-import { formatShortDuration } from "../../src/view/store/format.ts";
+import { formatDuration } from "../../src/view/store/format.ts";
 
 const NAMES = "(r\\d+(?:(?:, | and )r\\d+)*)";
 const parseNames = (text = ""): readonly ReplicaId[] =>
@@ -99,7 +99,7 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
     ["lease", () => options.lease !== undefined],
     [
       "([\\d.,]+ \\w+) of (silence|lag)",
-      (_, [, span, kind]) => span === formatShortDuration(kind === "lag" ? options.maxLag : silenceLimitOf(options)),
+      (_, [, span, kind]) => span === formatDuration(kind === "lag" ? options.maxLag : silenceLimitOf(options)),
     ],
   ]);
   const { sentence, reason, question = "", more, step, otherStep, note } = story;

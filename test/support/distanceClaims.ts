@@ -6,7 +6,7 @@ import { millis } from "../../src/base/units.ts";
 import { currentHomeReplica } from "../../src/model/cluster/membership.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
-import { describeDuration } from "../../src/view/store/format.ts";
+import { formatDuration } from "../../src/view/store/format.ts";
 import {
   type ClusterOracle,
   parseFirstReplicaId,
@@ -54,7 +54,7 @@ function hasWaited(t: ClusterOracle, where: string, now: string, was: string | u
   const saves = t.saved.filter(({ client }) => shops.some(({ id }) => id === client));
   const moved = state.commands.findLast(({ command }) => command.kind === "distance")?.at ?? 0;
   const changed = state.commands.at(-1)?.at ?? 0;
-  const took = (words: string) => (save: RecordedAck) => describeDuration(save.latency) === words.replace(/\s/, " ");
+  const took = (words: string) => (save: RecordedAck) => formatDuration(save.latency) === words.replace(/\s/, " ");
   return (
     saves.filter(({ at, latency }) => at - latency >= moved).some(took(now)) &&
     (was === undefined || saves.filter(({ at }) => at <= changed).some(took(was)))

@@ -10,7 +10,7 @@ import { DEFAULT_NETWORK } from "../../src/model/protocol/config/defaults.ts";
 import { leaderlessConfigOf } from "../../src/model/protocol/config/effectiveConfig.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
 import { localClock } from "../../src/model/replica/state.ts";
-import { describeDuration } from "../../src/view/store/format.ts";
+import { formatDuration } from "../../src/view/store/format.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseNumberWord, parseReplicaIds } from "./clusterOracle.ts";
 import type { NarrationClaim } from "./narrationChecker.ts";
 
@@ -195,7 +195,7 @@ const MACHINE_CLAIMS: readonly NarrationClaim[] = [
   ),
   about(
     /^r\d's disk takes (.*) longer to sync$/,
-    (t, id, time) => describeDuration(t.member(id).conditions.extraDiskSync) === time,
+    (t, id, time) => formatDuration(t.member(id).conditions.extraDiskSync) === time,
   ),
   [
     /^A write is acknowledged only once it is on a disk$|^What if the disk were healthy$/,
@@ -259,7 +259,7 @@ const PAST_FAULT_CLAIMS: readonly NarrationClaim[] = [
   ],
   about(/^r\d was paused for (.*)$/, (t, id, time) => {
     const { command } = lastFault(t);
-    return command.kind === "pause" && command.replicaId === id && describeDuration(command.lasts ?? ZERO) === time;
+    return command.kind === "pause" && command.replicaId === id && formatDuration(command.lasts ?? ZERO) === time;
   }),
   [/^Its messages waited until it resumed$/, (t) => t.isAwake(target(t))],
   about(/^r\d's election timer fired early$/, (t, id) => wasLast(t, "timeOut", id)),

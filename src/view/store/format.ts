@@ -1,45 +1,51 @@
 /** Formats numbers and lists for sentences, panels and names. */
 
-import { formatCount, formatList } from "../../base/formatText.ts";
+import { formatList } from "../../base/formatText.ts";
 import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
 import { shownName } from "../names/shownNames.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
 
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-
-/** A duration: "26 ms", "0.4 ms", "4.2 s"; from ten minutes on "53 min", from an hour on "1:05 h", from two days on "6.5 days". */
-export function describeDuration(time: Micros): string {
-  const ms = toMillis(time);
-  if (ms >= 2 * DAY) return `${Number((ms / DAY).toFixed(1))} days`;
-  if (ms >= HOUR) return `${hoursAndMinutes(ms)} h`;
-  // Users set whole minutes, so show "5 min" rather than "300.0 s".
-  if (ms >= 10 * MINUTE || (ms >= MINUTE && ms % MINUTE === 0)) return `${Math.floor(ms / MINUTE)} min`;
-  if (ms >= 1_000) return `${toSeconds(time).toFixed(1)} s`;
-  if (ms >= 10 || Number.isInteger(ms)) return `${Math.round(ms)} ms`;
-  return `${ms.toFixed(1)} ms`;
+/**
+ * A duration in microseconds: "20 µs", "0.4 ms", "26 ms", "4.2 s", "53 min", "1.5 h", "6.5 days". Each unit is chosen
+ * after rounding, so that 999.7 ms is "1 s".
+ */
+export function formatDuration(duration: number): string {
+  if (duration > 0 && Math.round(duration) < 100) return `${Math.round(duration)} µs`;
+  const ms = duration / 1_000;
+  if (Math.round(ms) < 1_000) return `${ms < 10 ? roundToTenth(ms) : Math.round(ms)} ms`;
+  const seconds = roundToTenth(ms / 1_000);
+  // Users set whole minutes, so show "5 min" rather than "300 s".
+  if (seconds < 600 && seconds % 60 !== 0) return `${seconds} s`;
+  const minutes = Math.round(seconds / 60);
+  if (minutes < 60) return `${minutes} min`;
+  const hours = roundToTenth(minutes / 60);
+  return hours < 48 ? `${hours} h` : `${roundToTenth(hours / 24)} days`;
 }
 
-/** A latency between two places, with one decimal below 100 ms: "70.5 ms", "236 ms", "0.3 ms". */
+function roundToTenth(value: number): number {
+  return Math.round(value * 10) / 10;
+}
+
+/** Two durations, with their unit only once if they share it: "150 to 300 ms", "500 ms to 1 s". */
+export function formatDurationRange(low: Micros, high: Micros, separator = " to "): string {
+  const [from, to] = [formatDuration(low), formatDuration(high)];
+  if (from === to) return to;
+  const unit = to.slice(to.indexOf(" "));
+  return `${from.replace(unit, "")}${separator}${to}`;
+}
+
+/** A latency between two places. It keeps one decimal below 100 ms: "70.5 ms". */
 export function formatLatency(time: Micros): string {
   const ms = toMillis(time);
-  return `${Number(ms.toFixed(ms < 100 ? 1 : 0))} ms`;
+  return ms >= 10 && ms < 100 ? `${roundToTenth(ms)} ms` : formatDuration(time);
 }
 
-/** A duration in milliseconds as hours and minutes: "1:05". */
-function hoursAndMinutes(ms: number): string {
-  const minutes = Math.floor(ms / MINUTE);
-  return `${formatCount(Math.floor(minutes / 60))}:${String(minutes % 60).padStart(2, "0")}`;
-}
-
-/** A long duration for the display of progress: "42 s", "12 min", "31:20 h". */
+/** A duration in whole seconds, for the display of progress: "0 s", "42 s", "12 min". */
 export function formatElapsed(time: Micros): string {
-  const ms = toMillis(time);
-  if (ms >= HOUR) return `${hoursAndMinutes(ms)} h`;
-  return ms >= 2 * MINUTE ? `${Math.floor(ms / MINUTE)} min` : `${Math.floor(ms / 1_000)} s`;
+  const seconds = Math.floor(toSeconds(time));
+  return seconds === 0 ? "0 s" : formatDuration(seconds * 1_000_000);
 }
 
 /** The names of replicas and clients as a list: "r1, r2 and c1". */
@@ -74,9 +80,4 @@ export function formatPrice(cents: number): string {
 /** Formats a price without a trailing ".00": "€149". */
 export function formatShortPrice(cents: number): string {
   return formatPrice(cents).replace(/\.00$/, "");
-}
-
-/** Formats a duration without a trailing ".0": "10 s". */
-export function formatShortDuration(time: Micros): string {
-  return describeDuration(time).replace(".0 s", " s");
 }

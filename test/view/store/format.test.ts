@@ -2,25 +2,42 @@
 
 import { describe, expect, it } from "vitest";
 import { formatClock } from "../../../src/base/formatTime.ts";
-import { micros, seconds } from "../../../src/base/units.ts";
-import { describeDuration, formatElapsed } from "../../../src/view/store/format.ts";
+import { micros, millis, seconds } from "../../../src/base/units.ts";
+import { formatDuration, formatDurationRange, formatElapsed } from "../../../src/view/store/format.ts";
 
 describe("a duration", () => {
   it.each([
+    [micros(0), "0 ms"],
+    [micros(20), "20 µs"],
     [micros(400), "0.4 ms"],
+    [micros(9_960), "10 ms"],
     [micros(26_000), "26 ms"],
+    [micros(999_700), "1 s"],
     [seconds(4.2), "4.2 s"],
+    [seconds(59.97), "1 min"],
     [seconds(300), "5 min"],
-    [seconds(599), "599.0 s"],
-    [seconds(3_218.7), "53 min"],
-    [seconds(3_600), "1:00 h"],
-    [seconds(3_900), "1:05 h"],
-    [seconds(3_959.9), "1:05 h"],
-    [seconds(172_799), "47:59 h"],
+    [seconds(599), "599 s"],
+    [seconds(599.99), "10 min"],
+    [seconds(1_200), "20 min"],
+    [seconds(3_218.7), "54 min"],
+    [seconds(3_599), "1 h"],
+    [seconds(5_400), "1.5 h"],
+    [seconds(172_799), "2 days"],
     [seconds(562_140), "6.5 days"],
     [seconds(604_800), "7 days"],
   ])("%d is %s", (time, words) => {
-    expect(describeDuration(time)).toBe(words);
+    expect(formatDuration(time)).toBe(words);
+  });
+});
+
+describe("a range of durations", () => {
+  it.each([
+    [150, 300, "150 to 300 ms"],
+    [500, 1_200, "500 ms to 1.2 s"],
+    [1_000, 2_000, "1 to 2 s"],
+    [150, 150, "150 ms"],
+  ])("from %d ms to %d ms is %s", (low, high, words) => {
+    expect(formatDurationRange(millis(low), millis(high))).toBe(words);
   });
 });
 
@@ -29,7 +46,7 @@ describe("elapsed time in a progress display", () => {
     [seconds(0), "0 s"],
     [seconds(42.9), "42 s"],
     [seconds(720), "12 min"],
-    [seconds(112_800), "31:20 h"],
+    [seconds(112_800), "31.3 h"],
   ])("%d is %s", (time, words) => {
     expect(formatElapsed(time)).toBe(words);
   });

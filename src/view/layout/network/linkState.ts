@@ -1,9 +1,10 @@
 /** Derives a link's faults from the network settings and partitions, and chooses its line style and label. */
 import { type Address, isClient } from "../../../base/ids.ts";
-import { after, later, type Micros, micros, toMillis, ZERO } from "../../../base/units.ts";
+import { after, later, type Micros, micros, ZERO } from "../../../base/units.ts";
 import { type LinkQuality, linkQualityOverride, type NetworkConfig } from "../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { longestLatency, meanLatency, scaledLatency } from "../../../model/protocol/network/latency.ts";
+import { formatDuration } from "../../store/format.ts";
 import { partitionGroupIndex } from "../faults/partitionGroups.ts";
 
 interface DirectionState {
@@ -119,8 +120,7 @@ function maxLatency({ forth, back }: LinkState): Micros {
 
 /** The mean latency of the slower direction, such as "62 ms". */
 function formatMaxLatency(state: LinkState): string {
-  const longer = toMillis(maxLatency(state));
-  return `${longer >= 10 ? Math.round(longer) : round1(longer)} ms`;
+  return formatDuration(maxLatency(state));
 }
 
 /** The label of a link: its latency ("62 ms"), its losses ("20%"), both, or nothing. */

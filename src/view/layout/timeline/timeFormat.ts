@@ -1,15 +1,6 @@
-/** Formats durations and playback speeds for the timeline. */
+/** Formats playback speeds for the timeline. */
 
-/** A duration in microseconds with two or three digits: "850 µs", "2.4 ms", "348 ms", "4.2 s", "75 s". */
-export function formatDuration(duration: number): string {
-  if (duration === 0) return "0 ms";
-  if (duration < 1_000) return `${Math.round(duration)} µs`;
-  if (duration < 9_950) return `${short(duration / 1_000)} ms`;
-  if (duration < 999_500) return `${Math.round(duration / 1_000)} ms`;
-  if (duration < 9_950_000) return `${short(duration / 1_000_000)} s`;
-  if (duration < 3_600_000_000) return `${Math.round(duration / 1_000_000)} s`;
-  return `${short(duration / 3_600_000_000)} h`;
-}
+import { formatDuration } from "../../store/format.ts";
 
 /** A playback speed: "1/20×", "1×", "1/2.5×", "100×". */
 export function formatRate(rate: number): string {

@@ -4,7 +4,7 @@ import { nameOf } from "../../../base/ids.ts";
 import { allowsUncleanElection, silenceLimitOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import { compareVersions } from "../../../model/protocol/item.ts";
 import { explainLostMajority } from "../../store/controller/controllerStatusText.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
@@ -110,7 +110,7 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
       !isRestarted(context, silence);
     return {
       reason: isLeaseWait
-        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatShortDuration(silenceLimitOf(options))} of silence.`
+        ? `${nameOf(replicaId)} held a lease (a permission to lead), so the controller waits for ${formatDuration(silenceLimitOf(options))} of silence.`
         : describeCountdown(context, silence),
       ...suggestSkipping(context, silence, "Can another replica take over?"),
     };

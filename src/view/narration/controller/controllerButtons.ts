@@ -1,10 +1,11 @@
 /** The buttons that skip a wait or repair the controller, with or without shards. */
 
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
-import { between, type Micros, toSeconds } from "../../../base/units.ts";
+import { between, type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller/controller.ts";
 import { conditionOf, listOwnMembers } from "../../../model/protocol/controller/controllerMembers.ts";
 import type { Wait } from "../../store/controller/countdowns.ts";
+import { formatDuration } from "../../store/format.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryButton } from "../storyTypes.ts";
 
@@ -13,7 +14,7 @@ const MAX_LABEL_SECONDS = 120;
 /** Advances the run to just after the countdown ends. Fractions of a second would make the label flicker. */
 export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
   const left = countdown.endsAt > now ? Math.round(toSeconds(between(now, countdown.endsAt))) : 0;
-  const span = left > MAX_LABEL_SECONDS ? `${Math.floor(left / 60)} min` : `${left} s`;
+  const span = formatDuration(seconds(left > MAX_LABEL_SECONDS ? left - (left % 60) : left));
   return { label: left > 0 ? `Skip ahead ${span}` : "Skip ahead", action: { kind: "skip", countdown } };
 }
 

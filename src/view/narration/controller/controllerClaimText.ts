@@ -2,11 +2,11 @@
 
 import type { ControllerStatement } from "../../../model/protocol/controller/controllerChronicle.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatNames } from "../../store/format.ts";
+import { formatDuration, formatNames } from "../../store/format.ts";
 
 function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
   if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;
-  const wait = `${shownName(who)} waited ${describeDuration(lasted)} for ${shownName(follower)}`;
+  const wait = `${shownName(who)} waited ${formatDuration(lasted)} for ${shownName(follower)}`;
   return outcome === "gaveUp" ? `${wait} before giving up on it` : `${wait}'s confirmation`;
 }
 
@@ -28,7 +28,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "askedToRemove":
       return `${who} requested ${shownName(statement.follower)}'s removal`;
     case "lagged":
-      return `${who} had been silent or behind for more than ${describeDuration(statement.maxLag)}`;
+      return `${who} had been silent or behind for more than ${formatDuration(statement.maxLag)}`;
     case "leaving":
       return `${who} is leaving the cluster`;
     case "surplus":
@@ -40,7 +40,7 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "joining":
       return `${who} had caught up enough to start joining the in-sync set`;
     case "leaseNotRenewed":
-      return `${who} could not renew its ${describeDuration(statement.lease)} lease with the controller in time`;
+      return `${who} could not renew its ${formatDuration(statement.lease)} lease with the controller in time`;
     case "notAwaited":
       return `${formatNames(statement.followers)} ${statement.followers.length === 1 ? "was" : "were"} outside ${who}'s in-sync set`;
     case "waited":
@@ -50,9 +50,9 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "atMinimum":
       return "the in-sync set was already at its minimum size";
     case "droppedFollower":
-      return `${shownName(statement.follower)} had been silent for ${describeDuration(statement.silence)}, after which ${who} may skip it without the controller's consent`;
+      return `${shownName(statement.follower)} had been silent for ${formatDuration(statement.silence)}, after which ${who} may skip it without the controller's consent`;
     case "removalNotDue":
-      return `${who} gives up on a follower only once it is declared down or lags by ${describeDuration(statement.maxLag)}`;
+      return `${who} gives up on a follower only once it is declared down or lags by ${formatDuration(statement.maxLag)}`;
   }
 }
 

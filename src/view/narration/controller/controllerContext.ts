@@ -7,7 +7,7 @@ import type { ControllerConfig, ControllerFrame, Countdown } from "../../../mode
 import { conditionOf } from "../../../model/protocol/controller/controllerMembers.ts";
 import { shownName } from "../../names/shownNames.ts";
 import type { Wait } from "../../store/controller/countdowns.ts";
-import { formatNames, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatNames } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { offerNormalSpeed } from "../faults/slowdownStories.ts";
@@ -90,18 +90,18 @@ export function describeCountdown(context: ControllerContext, countdown: Countdo
   const { options, controller } = context;
   const { kind, replicaId } = countdown;
   const who = shownName(replicaId);
-  const silence = formatShortDuration(silenceLimitOf(options));
+  const silence = formatDuration(silenceLimitOf(options));
   switch (kind) {
     case "silence":
       return isRestarted(context, countdown)
         ? `The controller's election restarted ${who}'s timeout of ${silence}.`
         : `The controller gives up on ${who} after ${silence} of silence.`;
     case "lag":
-      return `${shownName(controller.assignment.leader)} gives up on ${who} after ${formatShortDuration(options.maxLag)} of lag.`;
+      return `${shownName(controller.assignment.leader)} gives up on ${who} after ${formatDuration(options.maxLag)} of lag.`;
     case "lease":
       return `${who} cannot renew its lease (its permission to lead).`;
     case "demotion":
-      return `${who} has heard of its successor, but takes ${formatShortDuration(options.demoteAfter)} to step down.`;
+      return `${who} has heard of its successor, but takes ${formatDuration(options.demoteAfter)} to step down.`;
   }
 }
 

@@ -5,7 +5,7 @@ import { conditionOf } from "../../../model/protocol/controller/controllerMember
 import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
 import { countGuaranteedCopies } from "../../../model/protocol/replication/quorumSizes.ts";
 import { describeControllerFault, explainLostMajority } from "../../store/controller/controllerStatusText.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import {
   canAcknowledgeWrites,
@@ -53,7 +53,7 @@ function announceDropping({ config, options, health }: ControllerContext, leader
   const remaining = findStoringReplicas(health, leader).filter((id) => awaited.includes(id));
   if (options.dropFollowerAfter === undefined || lacksFollowers || !mayDropFollowers(config)) return undefined;
   if (remaining.length < countGuaranteedCopies(config)) return undefined;
-  return `${nameOf(replicaId)} waits only ${formatShortDuration(options.dropFollowerAfter)} for a silent follower.`;
+  return `${nameOf(replicaId)} waits only ${formatDuration(options.dropFollowerAfter)} for a silent follower.`;
 }
 
 /** Without a lease or in failsafe mode, a leader carries on for as long as nothing else fails. */

@@ -9,7 +9,7 @@ import {
 } from "../../../model/protocol/config/effectiveConfig.ts";
 import { mayDropFollowers } from "../../../model/protocol/replication/quorumRules.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { findReachableReplicas, findStoringReplicas, isReachableByClient, isResponsive } from "../clusterHealth.ts";
@@ -126,7 +126,7 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   if (countdown === undefined)
     return {
       ...told,
-      reason: `${fault} ${who} ${context.options.inSyncChanges === "nextLoop" ? `reviews the set only every ${formatShortDuration(context.options.pingInterval)}` : "needs the controller to change the set"}.`,
+      reason: `${fault} ${who} ${context.options.inSyncChanges === "nextLoop" ? `reviews the set only every ${formatDuration(context.options.pingInterval)}` : "needs the controller to change the set"}.`,
       ...suggestWatching(context, question),
     };
   return {

@@ -8,7 +8,7 @@ import type { ReplicaId, Term } from "../../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatAddress, formatList, formatNames } from "../../store/format.ts";
+import { formatAddress, formatDuration, formatList, formatNames } from "../../store/format.ts";
 import { referBackToStatement } from "../controller/controllerClaimText.ts";
 import { formatItem, formatItemName, getWrittenName } from "../itemNames.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";
@@ -66,10 +66,10 @@ function factClause(told: ClusterEvent, { names: items, parent }: ClauseContext)
     case "writeAcknowledged": {
       const { operation, latency } = fact;
       if (parent !== undefined && isFact(parent, "writeLost")) {
-        return `${who} received the acknowledgement after ${describeDuration(latency)}`;
+        return `${who} received the acknowledgement after ${formatDuration(latency)}`;
       }
       const item = items(operation.id, getWrittenName(operation));
-      return `${who}'s ${operation.kind} of ${item} was acknowledged after ${describeDuration(latency)}`;
+      return `${who}'s ${operation.kind} of ${item} was acknowledged after ${formatDuration(latency)}`;
     }
     case "writeUnknown":
       return `${who} was not told whether its ${fact.operation.kind} of ${items(fact.operation.id, getWrittenName(fact.operation))} took effect`;

@@ -5,7 +5,7 @@ import { CONTROLLER } from "../../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../../model/protocol/events/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/network/messages.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatAddress, formatNames } from "../../store/format.ts";
+import { formatAddress, formatDuration, formatNames } from "../../store/format.ts";
 import { describeControllerStatement } from "../controller/controllerClaimText.ts";
 import { formatItem } from "../itemNames.ts";
 import { describeLeaderlessClaim, isLeaderlessClaim } from "../leaderless/leaderlessClaimText.ts";
@@ -97,7 +97,7 @@ function describeUnapplied(
 
 function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
   const whom = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
-  return `${formatAddress(who)} heard ${whom} for ${describeDuration(lasted)}`;
+  return `${formatAddress(who)} heard ${whom} for ${formatDuration(lasted)}`;
 }
 
 function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {

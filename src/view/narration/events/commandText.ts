@@ -3,7 +3,7 @@
 import { capitalize, plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
-import { type Micros, toMillis } from "../../../base/units.ts";
+import type { Micros } from "../../../base/units.ts";
 import type { Command, RandomFaultPlan, UserCommand } from "../../../model/protocol/commands.ts";
 import type {
   LinkQuality,
@@ -18,7 +18,14 @@ import { longestLatency, shortestLatency } from "../../../model/protocol/network
 import type { Routing } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { describeFault, type FaultContext } from "../../store/faults/faultDisplay.ts";
-import { describeDuration, formatAddress, formatList, formatNames, formatPercent } from "../../store/format.ts";
+import {
+  formatAddress,
+  formatDuration,
+  formatDurationRange,
+  formatList,
+  formatNames,
+  formatPercent,
+} from "../../store/format.ts";
 import { describeMembershipCommand, describeOperatorCommand } from "../../store/membership/membershipText.ts";
 import { describeBackupCommand } from "../backups/backupText.ts";
 import { formatItem, getWrittenName, type ItemNameContext } from "../itemNames.ts";
@@ -70,7 +77,7 @@ export function labelRule(rule: keyof Rules, hasController = false): string {
 /** The latency in one direction: "10 ms", "10 to 15 ms". */
 export function formatLinkLatency({ latency }: LinkQuality): string {
   const [low, high] = [shortestLatency(latency), longestLatency(latency)];
-  return low === high ? describeDuration(low) : `${toMillis(low)} to ${describeDuration(high)}`;
+  return formatDurationRange(low, high);
 }
 
 /** The quality of a link: "10 to 15 ms one way, 2% lost". */
@@ -104,7 +111,7 @@ function describeRates({ rates }: Extract<Command, { kind: "setRates" }>): strin
 }
 
 function describeCosts({ processingCost, diskSync }: Extract<Command, { kind: "setCosts" }>): string {
-  return `An operation now takes ${describeDuration(processingCost)} to process, and a disk sync takes ${describeDuration(diskSync)}`;
+  return `An operation now takes ${formatDuration(processingCost)} to process, and a disk sync takes ${formatDuration(diskSync)}`;
 }
 
 function describeIndex(index: SearchIndexConfig | undefined): string {
@@ -112,7 +119,7 @@ function describeIndex(index: SearchIndexConfig | undefined): string {
   const { m, efConstruction, ef, insertTime, replicas } = index;
   const who = replicas === "all" ? "Every replica" : formatNames(replicas);
   const verb = replicas === "all" || replicas.length === 1 ? "searches" : "search";
-  const rebuild = insertTime ? `, rebuilt in ${describeDuration(insertTime)} per vector` : "";
+  const rebuild = insertTime ? `, rebuilt in ${formatDuration(insertTime)} per vector` : "";
   return `${who} now ${verb} with an HNSW index: M ${m}, efConstruction ${efConstruction}, ef ${ef}${rebuild}`;
 }
 
@@ -143,7 +150,7 @@ export function describeRandomFault(
 
 function describeRandomFaultPlan(plan: RandomFaultPlan | undefined, { isSharded }: NarrationContext): string {
   if (plan === undefined) return "You stopped the random faults";
-  return `You started random faults: ${describeRandomFault(plan, isSharded)} every ${describeDuration(plan.every)}, for ${describeDuration(plan.lasts)}`;
+  return `You started random faults: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}, for ${formatDuration(plan.lasts)}`;
 }
 
 /** Describes a step in moving a replica to another machine. Returns undefined if the command names no replica. */
@@ -219,7 +226,7 @@ function describeMessage({ action }: Extract<Command, { kind: "message" }>): str
     case "duplicate":
       return "You duplicated a message";
     case "delay":
-      return `You delayed a message by ${describeDuration(action.by)}`;
+      return `You delayed a message by ${formatDuration(action.by)}`;
   }
 }
 
@@ -276,7 +283,7 @@ export function describeCommand(command: Command, at: Micros, context: Narration
     case "setPolicy":
       return `Read policy: ${READ_POLICY_LABELS[command.readPolicy]}`;
     case "setTimings":
-      return `${context.hasController ? "Transfer" : "Election"} timeout ${toMillis(command.electionTimeout.min)} to ${describeDuration(command.electionTimeout.max)}, heartbeat ${describeDuration(command.heartbeatInterval)}`;
+      return `${context.hasController ? "Transfer" : "Election"} timeout ${formatDurationRange(command.electionTimeout.min, command.electionTimeout.max)}, heartbeat ${formatDuration(command.heartbeatInterval)}`;
     case "setRule":
       return `Rule ${command.on ? "on" : "off"}: ${labelRule(command.rule, context.hasController)}`;
     case "setRates":
@@ -297,7 +304,7 @@ export function describeCommand(command: Command, at: Micros, context: Narration
     case "setAskAgain":
       return command.askAgainAfter === 0
         ? "Clients no longer send backup requests"
-        : `Clients now send a backup request after ${describeDuration(command.askAgainAfter)}`;
+        : `Clients now send a backup request after ${formatDuration(command.askAgainAfter)}`;
     case "setLeaderless":
       return `From now on, ${describeLeaderlessSettings(command.settings)}`;
     case "setGameDay":

@@ -13,7 +13,7 @@ import type { Version, WriteOperation } from "../../../model/protocol/item.ts";
 import type { MetadataEvent } from "../../../model/protocol/leaderless/metadata.ts";
 import { nameAsOf, shownName, withShownNames } from "../../names/shownNames.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
-import { describeDuration, formatCount, formatNames } from "../../store/format.ts";
+import { formatCount, formatDuration, formatNames } from "../../store/format.ts";
 import {
   describeMembers,
   describeMembershipEvent,
@@ -177,7 +177,7 @@ function describeReplicaEvent(who: string, fact: ReplicaEvent, { hasController }
 
 function describeAnswer(who: string, fact: Extract<ClientEvent, { readonly kind: "answered" }>): string {
   const by = shownName(fact.by);
-  const took = describeDuration(fact.latency);
+  const took = formatDuration(fact.latency);
   if (fact.question === "get") return `${by} answered ${who}'s read ${fact.found > 0 ? "" : "with nothing "}in ${took}`;
   return `${by} answered ${who}'s search with ${fact.found === 0 ? "nothing" : plural(fact.found, "item")} in ${took}`;
 }
@@ -185,7 +185,7 @@ function describeAnswer(who: string, fact: Extract<ClientEvent, { readonly kind:
 function describeClientEvent(who: string, fact: ClientEvent, context: NarrationContext): string {
   switch (fact.kind) {
     case "writeAcknowledged":
-      return `${who}'s ${describeOperation(fact.operation, context)} is acknowledged after ${describeDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
+      return `${who}'s ${describeOperation(fact.operation, context)} is acknowledged after ${formatDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
     case "writeUnknown":
       return `${who} was not told whether its ${describeOperation(fact.operation, context)} took effect: outcome unknown`;
     case "writeFailed":

@@ -3,7 +3,7 @@
 import type { Setting, SettingPart, SkippedScriptStep } from "../../../model/protocol/commands.ts";
 import type { LinkQuality, SearchIndexConfig } from "../../../model/protocol/config/config.ts";
 import { partsOf } from "../../../model/protocol/config/settingParts.ts";
-import { describeDuration, formatAddress, formatCount, formatList, formatPercent } from "../../store/format.ts";
+import { formatAddress, formatCount, formatDuration, formatList, formatPercent } from "../../store/format.ts";
 import { describeLeaderlessSettings } from "../leaderless/leaderlessSettingsText.ts";
 import { describeOverloadSetting } from "../overload/overloadSettingsText.ts";
 import {
@@ -23,7 +23,7 @@ interface SettingText {
 
 function indexValue(index: SearchIndexConfig | undefined): string {
   if (index === undefined) return "exact";
-  const rebuild = index.insertTime ? `, rebuilt in ${describeDuration(index.insertTime)} per vector` : "";
+  const rebuild = index.insertTime ? `, rebuilt in ${formatDuration(index.insertTime)} per vector` : "";
   return `approximate, with M ${index.m}, efConstruction ${index.efConstruction} and ef ${index.ef}${rebuild}`;
 }
 
@@ -48,15 +48,14 @@ function describeSimpleSetting(setting: Setting, hasController = false): Setting
     case "setQueueOrder":
       return describeOverloadSetting(setting);
     case "setAskAgain": {
-      const value = setting.askAgainAfter === 0 ? "never" : `after ${describeDuration(setting.askAgainAfter)}`;
+      const value = setting.askAgainAfter === 0 ? "never" : `after ${formatDuration(setting.askAgainAfter)}`;
       return { thing: "backup requests", value };
     }
     case "setLeaderless":
       return { thing: "the leaderless options", value: `“${describeLeaderlessSettings(setting.settings)}”` };
     case "setGameDay": {
       const { plan } = setting;
-      const value =
-        plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${describeDuration(plan.every)}”`;
+      const value = plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${formatDuration(plan.every)}”`;
       return { thing: "random faults", value };
     }
     default:
@@ -103,15 +102,15 @@ function valuesOf(setting: Setting): PartValues {
     case "setPolicy":
       return {
         readPolicy: READ_POLICY_LABELS[setting.readPolicy],
-        stalenessBound: describeDuration(setting.stalenessBound),
+        stalenessBound: formatDuration(setting.stalenessBound),
       };
     case "setTimings": {
       const { electionTimeout, heartbeatInterval } = setting;
-      const election = `${describeDuration(electionTimeout.min)} to ${describeDuration(electionTimeout.max)}`;
-      return { electionTimeout: election, heartbeatInterval: describeDuration(heartbeatInterval) };
+      const election = `${formatDuration(electionTimeout.min)} to ${formatDuration(electionTimeout.max)}`;
+      return { electionTimeout: election, heartbeatInterval: formatDuration(heartbeatInterval) };
     }
     case "setCosts":
-      return { processingCost: describeDuration(setting.processingCost), diskSync: describeDuration(setting.diskSync) };
+      return { processingCost: formatDuration(setting.processingCost), diskSync: formatDuration(setting.diskSync) };
     case "setNetwork":
     case "setLink":
       return setting.quality === undefined ? {} : qualityValues(setting.quality);

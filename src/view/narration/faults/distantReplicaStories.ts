@@ -5,7 +5,7 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../../store/runState.ts";
 import { assessClusterHealth, canAcknowledgeWrites } from "../clusterHealth.ts";
 import { canAllCoordinateWrites } from "../leaderless/leaderlessAvailability.ts";
@@ -39,7 +39,7 @@ function formatLatencyChange(context: StoryContext, shops: readonly ClientSummar
   const { now, before } = compareWriteLatency(context, shops);
   if (now === undefined) return undefined;
   // A number stays on one line with its unit.
-  const [is, was] = [now, before].map((time) => time && describeDuration(time).replace(" ", "\u00a0"));
+  const [is, was] = [now, before].map((time) => time && formatDuration(time).replace(" ", "\u00a0"));
   return was === undefined ? `${is}` : `${is} (was ${was})`;
 }
 

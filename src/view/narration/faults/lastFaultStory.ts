@@ -5,7 +5,7 @@ import { between, type Micros, seconds } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { FaultKind } from "../../../model/protocol/faults/faultTable.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { hasBacklog } from "../replication/backlogStories.ts";
 import { createIsolateButton } from "../storyButtons.ts";
@@ -91,7 +91,7 @@ function describePastFault(context: StoryContext, { command, at, replica, leader
     return { sentence: `${who} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
   if (command.kind === "pause" && command.lasts !== undefined && !replica.conditions.paused)
     return {
-      sentence: `${who} was paused for ${describeDuration(command.lasts)}.`,
+      sentence: `${who} was paused for ${formatDuration(command.lasts)}.`,
       reason: "Its messages waited until it resumed.",
     };
   if (command.kind === "timeOut")

@@ -3,7 +3,7 @@
 import { nameOf } from "../../../base/ids.ts";
 import { ZERO } from "../../../base/units.ts";
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { countRequiredAcks } from "../clusterHealth.ts";
 import { canAllCoordinateWrites } from "../leaderless/leaderlessAvailability.ts";
@@ -41,7 +41,7 @@ export function narrateDiskFault(
   }
   if (conditions.extraDiskSync === 0) return undefined;
   return {
-    sentence: `${who}'s disk takes ${describeDuration(conditions.extraDiskSync)} longer to sync.`,
+    sentence: `${who}'s disk takes ${formatDuration(conditions.extraDiskSync)} longer to sync.`,
     reason: explainSlowDisk(context, replica, leader),
     question: "What if the disk were healthy?",
     step: createCommandButton("Restore disk speed", { kind: "disk", replicaId, syncTime: ZERO, lies: false }),

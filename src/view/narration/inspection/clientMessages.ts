@@ -4,7 +4,7 @@ import type { ClusterConfig, ReadPolicy } from "../../../model/protocol/config/c
 import { forwardsSearches, metadataOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ClientAnswer } from "../../../model/protocol/network/messages.ts";
 import { partsOfRequest } from "../../../model/protocol/replication/log.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
 import { showRole } from "./raftMessages.ts";
 import { formatMembers, formatPosition, formatRecord, VERSION_COLUMNS } from "./recordText.ts";
@@ -28,7 +28,7 @@ const READ_RULES: Readonly<Record<ReadPolicy, (cluster: ClusterConfig) => string
   session: () => "A replica answers only once it has applied this client’s last write.",
   monotonic: () => "A replica answers only once it has applied everything that this client has read.",
   bounded: ({ stalenessBound }) =>
-    `A replica answers only while it believes its data to be at most ${describeDuration(stalenessBound)} old.`,
+    `A replica answers only while it believes its data to be at most ${formatDuration(stalenessBound)} old.`,
   leader: () => "A replica answers if it believes that it leads. Any other replica redirects the client.",
   linearizable: ({ rules }) =>
     rules.readConfirmation

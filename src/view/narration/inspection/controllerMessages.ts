@@ -1,7 +1,7 @@
 /** The messages between the replicas and the controller. */
 import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { AssignmentRequest, ControllerMessage } from "../../../model/protocol/controller/controller.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { MessageKinds } from "./messageKind.ts";
 import { formatInstant, formatMembers, formatPosition } from "./recordText.ts";
 
@@ -32,7 +32,7 @@ export const CONTROLLER_MESSAGES: MessageKinds<ControllerMessage["kind"]> = {
     rule: ({ request }, { cluster: { controller } }) => [
       "The controller answers with its assignment: the leader, the term and the in-sync set.",
       controller &&
-        `It may declare a silent replica down ${describeDuration(controller.failoverAfter)} after its ${controller.silenceFrom ? "first missed" : "last"} ping.`,
+        `It may declare a silent replica down ${formatDuration(controller.failoverAfter)} after its ${controller.silenceFrom ? "first missed" : "last"} ping.`,
       request && "A request applies only to the assignment that it names.",
     ],
   },
@@ -51,7 +51,7 @@ export const CONTROLLER_MESSAGES: MessageKinds<ControllerMessage["kind"]> = {
       controller?.lease !== undefined && "A reply in its own term renews a leader’s lease.",
       controller &&
         controller.demoteAfter > 0 &&
-        `A deposed leader ignores the news for ${describeDuration(controller.demoteAfter)}.`,
+        `A deposed leader ignores the news for ${formatDuration(controller.demoteAfter)}.`,
     ],
   },
   connectionClosed: {

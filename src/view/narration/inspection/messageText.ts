@@ -6,7 +6,7 @@ import type { Inspection, MessageIdentity } from "../../../model/protocol/inspec
 import type { MessageSummary } from "../../../model/protocol/network/messageSummary.ts";
 import type { Message } from "../../../model/protocol/network/messages.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatAddress } from "../../store/format.ts";
+import { formatAddress, formatDuration } from "../../store/format.ts";
 import { CLIENT_MESSAGES } from "./clientMessages.ts";
 import { CONTROLLER_MESSAGES } from "./controllerMessages.ts";
 import { LEADERLESS_MESSAGES } from "./leaderlessMessages.ts";
@@ -46,10 +46,10 @@ function describeFate({ sentAt }: MessageIdentity, { fate, at }: Inspection): st
   if (fate.kind === "arrived") return `It arrived at ${formatInstant(fate.at)}.`;
   if (fate.kind === "lost") return `It was lost at ${formatInstant(fate.at)}.`;
   const age = between(sentAt, at);
-  const sent = age < MIN_TOLD_DURATION ? "Just sent." : `Sent ${describeDuration(age)} ago.`;
+  const sent = age < MIN_TOLD_DURATION ? "Just sent." : `Sent ${formatDuration(age)} ago.`;
   if (fate.kind === "doomed") return `${sent} It will be lost on the way.`;
   const left = between(at, fate.at);
-  return `${sent} ${left < MIN_TOLD_DURATION ? "It is about to arrive" : `It arrives in ${describeDuration(left)}`}.`;
+  return `${sent} ${left < MIN_TOLD_DURATION ? "It is about to arrive" : `It arrives in ${formatDuration(left)}`}.`;
 }
 
 /** A fault of the receiver comes before every rule. */

@@ -1,7 +1,7 @@
 /** The messages of elections and log replication. The rules restate `model/replica`. */
 import { electsLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { VoteRefusal } from "../../../model/protocol/network/messages.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import type { Field, MessageContext, MessageKinds } from "./messageKind.ts";
 import { ENTRY_COLUMNS, formatMembers, VERSION_COLUMNS } from "./recordText.ts";
@@ -28,7 +28,7 @@ function findOwnTerm(index: number, { replica }: MessageContext): number | strin
 }
 
 function describeStepDown({ cluster: { controller } }: MessageContext): string {
-  const delay = controller?.demoteAfter ? ` after ${describeDuration(controller.demoteAfter)}` : "";
+  const delay = controller?.demoteAfter ? ` after ${formatDuration(controller.demoteAfter)}` : "";
   return `A later term makes a leader step down${delay}.`;
 }
 
@@ -61,7 +61,7 @@ export const RAFT_MESSAGES: MessageKinds<
       const whom = rules.logUpToDateCheck
         ? "and only for a log at least as up to date as its own (last term first, then index)"
         : "whatever the candidate’s log (that check is off)";
-      const hears = `if it leads or has heard a leader in the last ${describeDuration(electionTimeout.min)}`;
+      const hears = `if it leads or has heard a leader in the last ${formatDuration(electionTimeout.min)}`;
       return [
         `A replica ${often}, ${whom}. It refuses older terms.`,
         preVote && `A pre-vote only asks, and changes no term. A replica also refuses it ${hears}.`,

@@ -5,7 +5,7 @@ import { electsLeader, hasLeader } from "../../../model/protocol/config/clusterT
 import type { InspectedReplica, Inspection } from "../../../model/protocol/inspection/inspection.ts";
 import type { ReplicaStatus, Role } from "../../../model/protocol/replication/step.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { findNextIndex } from "../../store/replication/nextIndex.ts";
 import {
   type Cell,
@@ -38,7 +38,7 @@ export function formatRole(status: ReplicaStatus | undefined): string | undefine
 }
 
 function formatDeadline(deadline: Micros, now: Micros): string {
-  return deadline > now ? `in ${describeDuration(between(now, deadline))}` : "now";
+  return deadline > now ? `in ${formatDuration(between(now, deadline))}` : "now";
 }
 
 function describeProcess(

@@ -6,7 +6,7 @@ import { type Micros, micros, millis } from "../../../base/units.ts";
 import type { Claim } from "../../../model/protocol/events/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../../model/protocol/leaderless/leaderlessChronicle.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatCount, formatList, formatNames } from "../../store/format.ts";
+import { formatCount, formatDuration, formatList, formatNames } from "../../store/format.ts";
 import { formatItem, type ItemNameContext } from "../itemNames.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;
@@ -34,7 +34,7 @@ export function isLeaderlessClaim(claim: Claim): claim is LeaderlessClaim {
 
 function describeClockSkew(clockAhead: Micros): string {
   if (clockAhead === 0) return "";
-  const off = describeDuration(micros(Math.abs(clockAhead)));
+  const off = formatDuration(micros(Math.abs(clockAhead)));
   return `, when its clock was ${off} ${clockAhead > 0 ? "fast" : "slow"},`;
 }
 
@@ -120,7 +120,7 @@ export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNam
     case "keptFor":
       return `${shownName(claim.who)} holds it as a hint until it is delivered to ${shownName(claim.to)}`;
     case "cameBack":
-      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${describeDuration(claim.remembered)}`;
+      return `${shownName(claim.from)} still had ${formatItem(claim.id, context)}, and tombstones are kept for only ${formatDuration(claim.remembered)}`;
     case "remedies":
       return `${formatList(claim.remedies.map(describeRemedy), "or")} would have prevented it`;
   }

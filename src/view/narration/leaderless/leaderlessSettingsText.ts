@@ -3,7 +3,7 @@ import { hasLeader } from "../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../model/protocol/config/effectiveConfig.ts";
 import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../model/protocol/leaderless/leaderless.ts";
-import { describeDuration, formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 
 /** Says which of two concurrent writes survives under each rule. */
 export const CONFLICT_RULE_TEXT: Readonly<Record<ConflictRule, string>> = {
@@ -26,15 +26,15 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
     READ_REPAIR_TEXT[readRepair],
     settings.askBeforeWriting ? "coordinators read before writing" : "timestamps come from the coordinator’s clock",
     hintedHandoff ? "hinted handoff is on" : "hinted handoff is off",
-    ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${describeDuration(settings.hintInterval)}`] : []),
+    ...(hintedHandoff && settings.hintInterval ? [`hints leave every ${formatDuration(settings.hintInterval)}`] : []),
     ...(settings.forwardSearchesFor ? ["a search that needs one replica is forwarded to a random one"] : []),
     ...(settings.rotatingClients ? ["clients rotate over the replicas"] : []),
-    antiEntropy ? `anti-entropy runs every ${describeDuration(antiEntropyInterval)}` : "anti-entropy is off",
+    antiEntropy ? `anti-entropy runs every ${formatDuration(antiEntropyInterval)}` : "anti-entropy is off",
     ...(antiEntropy && settings.repairDelay
-      ? [`it skips writes from the last ${describeDuration(settings.repairDelay)}`]
+      ? [`it skips writes from the last ${formatDuration(settings.repairDelay)}`]
       : []),
     settings.confirmNeighbours ? "search results are confirmed" : "search results are not confirmed",
-    `tombstones are kept for ${describeDuration(settings.tombstoneGrace)}`,
+    `tombstones are kept for ${formatDuration(settings.tombstoneGrace)}`,
     settings.quorumOf === "all" ? "quorums count all regions" : "quorums count only the local region",
   ]);
 }
@@ -42,13 +42,13 @@ export function describeLeaderlessSettings(settings: LeaderlessConfig): string {
 /** Undefined if hints leave as soon as their replica is heard from. */
 export function describeHintRounds(config: ClusterConfig): string | undefined {
   const { hintInterval } = leaderlessConfigOf(config);
-  return hintInterval ? `Each replica sends its hints only every ${formatShortDuration(hintInterval)}.` : undefined;
+  return hintInterval ? `Each replica sends its hints only every ${formatDuration(hintInterval)}.` : undefined;
 }
 
 export function describeDelayedRepair(config: ClusterConfig): string | undefined {
   const { antiEntropy, antiEntropyInterval, repairDelay } = leaderlessConfigOf(config);
   if (hasLeader(config) || !antiEntropy || !repairDelay) return undefined;
-  return `Background repair runs every ${formatShortDuration(antiEntropyInterval)}, but holds back writes from the last ${formatShortDuration(repairDelay)}.`;
+  return `Background repair runs every ${formatDuration(antiEntropyInterval)}, but holds back writes from the last ${formatDuration(repairDelay)}.`;
 }
 
 /** Why a running replica has to wait for the writes that it missed. */

@@ -2,7 +2,7 @@
 import { type Address, isReplica } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import { labelMember } from "../../store/controller/controllerStatusText.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import type { ClusterHealth } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import { createKillButton } from "../storyButtons.ts";
@@ -64,7 +64,7 @@ export function explainAwaitedExclusion({ facts, config }: ClusterHealth, isShar
     unreachable.filter((id) => !excluded.includes(id)),
     isSharded,
   );
-  return `Quorums leave out ${names} only after ${formatShortDuration(config.metadata?.excludeAfter ?? ZERO)} of silence.`;
+  return `Quorums leave out ${names} only after ${formatDuration(config.metadata?.excludeAfter ?? ZERO)} of silence.`;
 }
 
 /** `groups` has the cluster, or some of its shards. Undefined unless a quorum there leaves out a replica. */

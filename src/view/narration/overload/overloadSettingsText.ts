@@ -1,7 +1,7 @@
 /** Describes the settings for retries, load balancing and queues. */
 import { ZERO } from "../../../base/units.ts";
 import type { OverloadCommand, RetryOptions } from "../../../model/protocol/overload/overload.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 
 function describeBudget(tokensPerAnswer: number): string {
   if (tokensPerAnswer === 0) return "a few retries in total";
@@ -11,7 +11,7 @@ function describeBudget(tokensPerAnswer: number): string {
 
 function describeRetries({ retries = 0, retryBackoff = ZERO, retryBudget }: RetryOptions): string {
   if (retries === 0) return "no retries";
-  const backoff = retryBackoff === 0 ? "" : ` with a backoff of ${formatShortDuration(retryBackoff)}`;
+  const backoff = retryBackoff === 0 ? "" : ` with a backoff of ${formatDuration(retryBackoff)}`;
   const budget = retryBudget === undefined ? "" : `, within a budget of ${describeBudget(retryBudget)}`;
   return `${retries} ${retries === 1 ? "retry" : "retries"}${backoff}${budget}`;
 }
@@ -31,7 +31,7 @@ export function describeOverloadSetting(command: OverloadCommand): { readonly th
     case "setQueueTimeout":
       return {
         thing: "the queue timeout",
-        value: command.queueTimeout === 0 ? "off" : formatShortDuration(command.queueTimeout),
+        value: command.queueTimeout === 0 ? "off" : formatDuration(command.queueTimeout),
       };
     case "setQueueOrder":
       return { thing: "queue priority", value: command.queueOrder === "fifo" ? "first in, first out" : "reads last" };

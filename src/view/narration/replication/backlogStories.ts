@@ -2,7 +2,7 @@
 
 import { nameOf, slotOf } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { createIsolateButton } from "../storyButtons.ts";
 import { type StoryContext, suggestWaiting } from "../storyContext.ts";
@@ -46,7 +46,7 @@ export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   const lag = facts.lanes.samples.findLast(({ at }) => at < done.event.at)?.lag[slotOf(replicaId)] ?? 0;
   if (lag < NOTICEABLE_LAG) return undefined;
   const who = nameOf(replicaId);
-  const reason = `${who} was about ${describeDuration(micros(lag))} behind when its speed was restored.`;
+  const reason = `${who} was about ${formatDuration(micros(lag))} behind when its speed was restored.`;
   if (hasBacklog(context, replica)) {
     return {
       about: replicaId,

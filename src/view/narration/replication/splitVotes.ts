@@ -1,7 +1,7 @@
 /** Counts the elections that have failed since the last leader, and explains a split vote. */
 import { micros } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/config/limits.ts";
-import { describeDuration, formatCount } from "../../store/format.ts";
+import { formatCount, formatDuration } from "../../store/format.ts";
 import { canWinElection } from "../clusterHealth.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -36,7 +36,7 @@ export function explainSplitVotes({
     return { reason: `${count} Random timeouts usually let one candidate start first.` };
   const electionTimeout = { min, max: micros(Math.min(2 * min, LIMITS.timing.max)) };
   return {
-    reason: `${count} Every timeout is ${min === max ? "" : "about "}${describeDuration(min)}, so a tie can repeat.`,
+    reason: `${count} Every timeout is ${min === max ? "" : "about "}${formatDuration(min)}, so a tie can repeat.`,
     question: "What would break the tie?",
     step: createCommandButton("Spread the timeouts", {
       kind: "setTimings",

@@ -1,7 +1,7 @@
 /** The story while a new leader refuses writes, whether it was elected or appointed. */
 import { nameOf } from "../../../base/ids.ts";
 import { between } from "../../../base/units.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -19,7 +19,7 @@ export function narrateTakeover({ health, facts }: StoryContext): Story | undefi
     sentence: `The new leader ${who} does not accept writes yet.`,
     reason:
       predecessor === undefined
-        ? `The controller has appointed ${who}, but its promotion takes ${formatShortDuration(between(since, until))}.`
+        ? `The controller has appointed ${who}, but its promotion takes ${formatDuration(between(since, until))}.`
         : `${who} won the election, but first waits for its silent predecessor ${nameOf(predecessor)} to time out.`,
     question: "What happens when the time is up?",
     step: createSkipButton({ endsAt: until }, facts.virtualNow),

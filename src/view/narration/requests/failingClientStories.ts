@@ -3,7 +3,7 @@
 import { capitalize } from "../../../base/formatText.ts";
 import { type Micros, seconds } from "../../../base/units.ts";
 import { REQUEST_KINDS, type RequestKind, type RequestsFrame } from "../../../model/protocol/requests/requests.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import { pickFittingHeadline } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 import { type CauseInputs, type FailureCause, findFailureCause } from "./failureCauses.ts";
@@ -70,7 +70,7 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
   const cause = worst.find((one) => one.cause !== undefined)?.cause;
   const symptom =
     recovery === undefined
-      ? `They get no answer within ${formatShortDuration(run.workload.clientTimeout)}, are refused, or are skipped because too many are open.`
+      ? `They get no answer within ${formatDuration(run.workload.clientTimeout)}, are refused, or are skipped because too many are open.`
       : "Part of the cluster is unavailable, and a request that depends on it can time out.";
   const step = cause?.step ?? recovery;
   return {

@@ -10,7 +10,7 @@ import { meanLatency } from "../../../model/protocol/network/latency.ts";
 import type { FaultConditions } from "../../../model/protocol/replication/step.ts";
 import type { RequestKind } from "../../../model/protocol/requests/requests.ts";
 import { isConnected } from "../../store/clusterSelectors.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import { listReplicaIds } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { type ClusterHealth, canVote, findReachableReplicas } from "../clusterHealth.ts";
@@ -109,7 +109,7 @@ function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined
   if (run.cluster.diskSync >= limit)
     return {
       kind: "bottleneck",
-      reason: `Every disk sync takes at least ${formatShortDuration(run.cluster.diskSync)}.`,
+      reason: `Every disk sync takes at least ${formatDuration(run.cluster.diskSync)}.`,
       step: undefined,
     };
   const stalled = hosts.filter(({ conditions }) => conditions.extraDiskSync >= limit);
@@ -149,7 +149,7 @@ function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCaus
 function findSlowRefresh({ run: { cluster, workload } }: CauseInputs, kind: RequestKind): FailureCause | undefined {
   const { refreshInterval = ZERO } = cluster;
   if (kind !== "searches" || !mayWaitForRefresh(cluster) || refreshInterval < workload.clientTimeout) return undefined;
-  const reason = `Searches wait for a refresh, which happens only every ${formatShortDuration(refreshInterval)}.`;
+  const reason = `Searches wait for a refresh, which happens only every ${formatDuration(refreshInterval)}.`;
   return { kind: "bottleneck", reason, step: undefined };
 }
 

@@ -4,7 +4,7 @@ import { plural } from "../../../base/formatText.ts";
 import type { ClusterKind } from "../../../model/protocol/config/config.ts";
 import type { UserSearch } from "../../../model/protocol/requests/receipt.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatNames } from "../../store/format.ts";
+import { formatDuration, formatNames } from "../../store/format.ts";
 import { describeWriteVersion } from "../events/eventText.ts";
 
 /** The outcome of a client's search as one sentence. */
@@ -20,7 +20,7 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
     case "empty": {
       const who = answeredBy === undefined ? "A replica" : shownName(answeredBy);
       const found = outcome === "empty" ? "nothing" : plural(neighbours.length, "neighbour");
-      return `${who} answered with ${found}${latency === undefined ? "" : ` after ${describeDuration(latency)}`}.`;
+      return `${who} answered with ${found}${latency === undefined ? "" : ` after ${formatDuration(latency)}`}.`;
     }
   }
 }

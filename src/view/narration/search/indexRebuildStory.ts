@@ -2,7 +2,7 @@
 import { nameOf } from "../../../base/ids.ts";
 import { onlyLeaderAnswers } from "../../../model/protocol/config/effectiveConfig.ts";
 import { searchTime } from "../../../model/protocol/search/searchTime.ts";
-import { formatShortDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import { isResponsive } from "../clusterHealth.ts";
 import { createSkipButton } from "../controller/controllerButtons.ts";
 import type { StoryContext } from "../storyContext.ts";
@@ -23,7 +23,7 @@ export function narrateIndexRebuild({ health, facts, config, run }: StoryContext
   return {
     about: replicaId,
     sentence: `${who} is rebuilding its index, so its searches are slow.`,
-    reason: `Until the index is ready, ${who} scans every vector. A search takes ${formatShortDuration(exact)} instead of ${formatShortDuration(indexed)}.`,
+    reason: `Until the index is ready, ${who} scans every vector. A search takes ${formatDuration(exact)} instead of ${formatDuration(indexed)}.`,
     question: "What happens when the index is ready?",
     step: createSkipButton({ endsAt: indexRebuild.readyAt }, facts.virtualNow),
   };

@@ -4,7 +4,7 @@ import { plural } from "../../../base/formatText.ts";
 import { between } from "../../../base/units.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards/shards.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration } from "../../store/format.ts";
+import { formatDuration } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
 import type { SearchMark } from "../../store/search/searchTable.ts";
 import { formatClientName } from "../storyPhrases.ts";
@@ -34,7 +34,7 @@ export function describeShardReplies({ client, parts, outcome, askedAt, endedAt 
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
   const heard = parts.filter((part) => part.outcome === "answered").length;
   const wait =
-    outcome === "partial" ? `, and gave up on the rest after ${describeDuration(between(askedAt, endedAt))}` : "";
+    outcome === "partial" ? `, and gave up on the rest after ${formatDuration(between(askedAt, endedAt))}` : "";
   const untold = outcome === "whole" && heard < parts.length ? ", but got no error" : "";
   return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}${wait}.`;
 }

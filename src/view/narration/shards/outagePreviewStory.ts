@@ -6,7 +6,7 @@ import { listOwnMembers } from "../../../model/protocol/controller/controllerMem
 import type { SupposedChange } from "../../../model/protocol/controller/controllerPrediction.ts";
 import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
 import { describeControllerFault } from "../../store/controller/controllerStatusText.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import { summarizeController, supposeShardedController } from "../../store/shards/shardedController.ts";
 import { pickMachineToKill } from "../../store/shards/shardedSelectors.ts";
 import { createCommandButton, createKillButton } from "../storyButtons.ts";
@@ -69,10 +69,10 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const second =
     stopped.length > 0 || seconds.length === 0 || already.length > 0
       ? ""
-      : `A second failure${isRepaired ? ` within ${formatShortDuration(healing.healAfter)}` : ""} stops writes in ${bad} of ${seconds.length} cases.`;
+      : `A second failure${isRepaired ? ` within ${formatDuration(healing.healAfter)}` : ""} stops writes in ${bad} of ${seconds.length} cases.`;
   const after =
     isRepaired && second === "" && before === ""
-      ? `Rebuilding starts after ${formatShortDuration(healing.healAfter)}${hasController(cluster) ? " or more" : ""}.`
+      ? `Rebuilding starts after ${formatDuration(healing.healAfter)}${hasController(cluster) ? " or more" : ""}.`
       : "";
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;

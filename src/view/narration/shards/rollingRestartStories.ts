@@ -2,7 +2,7 @@
 
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import { machineName, ROLLING_RESTART_TIMEOUT } from "../../../model/protocol/shards/shards.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import type { MachineSummary } from "../../store/shards/shardedSelectors.ts";
 import { createCommandButton } from "../storyButtons.ts";
 import { formatWriteCount, hasOrHave, spellNumber } from "../storyPhrases.ts";
@@ -56,7 +56,7 @@ export function narrateShardedRestart(context: ShardedStoryContext, restarts: Re
     ...offerCancel(restarts, "Cancel restart"),
   };
   if (remedy !== undefined) {
-    const note = `The restart is abandoned after waiting ${formatShortDuration(ROLLING_RESTART_TIMEOUT)}.`;
+    const note = `The restart is abandoned after waiting ${formatDuration(ROLLING_RESTART_TIMEOUT)}.`;
     return { ...told, explains: "someFailures", question: "How can it continue?", step: remedy, note };
   }
   if ((facts.playbackRate ?? 1) < 1)

@@ -14,7 +14,7 @@ import type { MissingReplica, Rebuild } from "../../../model/protocol/shards/hea
 import { findControllerObstacle } from "../../../model/protocol/shards/healing.ts";
 import { placeMissingReplicas } from "../../../model/protocol/shards/placement.ts";
 import { type MachineId, machineName, shardName } from "../../../model/protocol/shards/shards.ts";
-import { formatList, formatShortDuration } from "../../store/format.ts";
+import { formatDuration, formatList } from "../../store/format.ts";
 import { supposeShardedController } from "../../store/shards/shardedController.ts";
 import { spellQuantity } from "../storyPhrases.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";
@@ -50,7 +50,7 @@ function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, hea
   if (growing.length > 0)
     return growing.length > 3 ? "Replicas are being rebuilt." : `Replicas are being rebuilt on ${where}.`;
   const isBlocked = missing.length > 0 && missing.every(({ obstacle }) => obstacle !== undefined);
-  if (!isBlocked) return `An unresponsive replica is replaced after ${formatShortDuration(healAfter)}.`;
+  if (!isBlocked) return `An unresponsive replica is replaced after ${formatDuration(healAfter)}.`;
   return missing.some(({ obstacle }) => obstacle === "room")
     ? "No machine can take a new replica."
     : "No replica can be rebuilt.";

@@ -10,7 +10,7 @@ import {
   type ProbeCoverage,
   shardName,
 } from "../../../model/protocol/shards/shards.ts";
-import { describeDuration, formatList, formatPercent } from "../../store/format.ts";
+import { formatDuration, formatList, formatPercent } from "../../store/format.ts";
 import { formatProductValue } from "../search/productNotes.ts";
 import { spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
@@ -26,7 +26,7 @@ export function describeShardingBenchmark(
   const size = `${plural(shards, "shard")} on ${plural(machines, "machine")}`;
   if (worth === undefined) return `${size}: measuring…`;
   const { savesPerSecond, searchTime } = worth;
-  return `${size}: ${savesPerSecond} writes per second, and a search takes ${Math.round(searchTime)} ms.`;
+  return `${size}: ${savesPerSecond} writes per second, and a search takes ${formatDuration(searchTime * 1_000)}.`;
 }
 
 function nameShards(parts: MergedAnswer["parts"], outcome: "silent" | "omitted"): readonly string[] {
@@ -41,7 +41,7 @@ export function omitsShards({ parts }: MergedAnswer): boolean {
 export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
   const [silent, omitted] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
   const share = `${parts.length - silent.length - omitted.length} of ${parts.length} shards`;
-  const time = describeDuration(between(askedAt, endedAt));
+  const time = formatDuration(between(askedAt, endedAt));
   if (outcome === "skipped") return "skipped: the client was overloaded";
   if (silent.length === 0 && omitted.length > 0) return `${share}, ${formatList(omitted)} silently left out`;
   if (silent.length === 0 && near !== undefined && parts.length < near.length)

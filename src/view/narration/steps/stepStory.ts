@@ -8,7 +8,7 @@ import { machineName, shardName } from "../../../model/protocol/shards/shards.ts
 import { type ClusterStep, NEXT_STEP_HORIZON } from "../../../model/protocol/steps/steps.ts";
 import { nameAsListed } from "../../names/shownNames.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
-import { formatAddress, formatShortDuration } from "../../store/format.ts";
+import { formatAddress, formatDuration } from "../../store/format.ts";
 import { getShownShard, isShardOverview } from "../../store/shards/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { hasElectionQuorum } from "../clusterHealth.ts";
@@ -142,7 +142,7 @@ export function selectStepStory(state: ViewState): Story | undefined {
   if (stepped === undefined || config === undefined) return undefined;
   const { step } = stepped;
   if (step === undefined || stepped.isAtEnd)
-    return createCaption(`There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.`);
+    return createCaption(`There is no further step within ${formatDuration(NEXT_STEP_HORIZON)}.`);
   const narrate = (): Sentences => narrateStep(step, config.cluster, getEventContext(state));
   if (!isShardOverview(state)) {
     if (step.shard !== getShownShard(state)) return undefined;

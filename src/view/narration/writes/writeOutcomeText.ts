@@ -1,7 +1,7 @@
 /** Sentences about what became of the clients' writes. */
 import { type Micros, micros } from "../../../base/units.ts";
 import type { RequestsFrame } from "../../../model/protocol/requests/requests.ts";
-import { describeDuration, formatCount } from "../../store/format.ts";
+import { formatCount, formatDuration } from "../../store/format.ts";
 
 /** Adds up the outages that overlap a span. An outage that outlasts the span counts to its end. */
 export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micros, to: Micros): string {
@@ -9,7 +9,7 @@ export function describeWriteOutages({ writeOutages }: RequestsFrame, from: Micr
   if (during.length === 0) return "Clients saw no write outage.";
   if (during.some((outage) => outage.to === undefined)) return "Some clients are still waiting to write.";
   const total = during.reduce((sum, outage) => sum + (outage.to ?? to) - Math.max(outage.from, from), 0);
-  return `Clients saw write outages of ${describeDuration(micros(total))} in total.`;
+  return `Clients saw write outages of ${formatDuration(micros(total))} in total.`;
 }
 
 /** Says how many of the `lost` writes were acknowledged too late for a real client. Undefined if none was. */

@@ -3,7 +3,7 @@
 import type { ClusterEvent } from "../../../model/protocol/events/events.ts";
 import { listAwaitedReplicas, type Receipt } from "../../../model/protocol/requests/receipt.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatNames } from "../../store/format.ts";
+import { formatDuration, formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membership/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { describeWriteVersion } from "../events/eventText.ts";
@@ -37,7 +37,7 @@ const outcomeText: Record<ReceiptState, string> = {
 export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
   const { latency, redirects } = receipt;
   if (receipt.lacksMetadata) return "refused without the metadata's leader: nothing was written";
-  const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${describeDuration(latency)}`;
+  const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${formatDuration(latency)}`;
   const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
   return `${outcomeText[state]}${took}${detour}`;
 }

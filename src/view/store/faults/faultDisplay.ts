@@ -11,7 +11,7 @@ import {
 } from "../../../model/protocol/faults/faultTable.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatAddress, formatNames, formatPercent } from "../format.ts";
+import { formatAddress, formatDuration, formatNames, formatPercent } from "../format.ts";
 import type { MarkKind } from "../runState.ts";
 
 export interface FaultContext {
@@ -57,7 +57,7 @@ function describeCrash(who: string, { replicaId }: FaultOf<"crash">, context: Fa
 
 function describeClock(who: string, { offset, drift }: FaultOf<"clock">): string {
   if (offset === 0 && drift === 0) return `You corrected ${who}'s clock`;
-  const ahead = offset === 0 ? "" : ` ${describeDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`;
+  const ahead = offset === 0 ? "" : ` ${formatDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`;
   const rate =
     drift === 0 ? "" : `${ahead === "" ? "" : " and"} ${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`;
   return `You set ${who}'s clock${ahead}${rate}`;
@@ -67,7 +67,7 @@ function describeDisk(who: string, { syncTime, lies }: FaultOf<"disk">): string 
   if (lies) return `${who}'s disk now reports a sync before the data is safe`;
   return syncTime === 0
     ? `${who}'s disk is healthy again`
-    : `${who}'s disk now takes ${describeDuration(syncTime)} to sync`;
+    : `${who}'s disk now takes ${formatDuration(syncTime)} to sync`;
 }
 
 export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> } = {
@@ -77,7 +77,7 @@ export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> }
   pause: {
     mark: "pause",
     noun: "a pause",
-    text: (who, { lasts }) => `You paused ${who}${lasts === undefined ? "" : ` for ${describeDuration(lasts)}`}`,
+    text: (who, { lasts }) => `You paused ${who}${lasts === undefined ? "" : ` for ${formatDuration(lasts)}`}`,
   },
   resume: { mark: "resume", noun: undefined, text: (who) => `You resumed ${who}`, revealsLoss: true },
   slow: {
@@ -105,7 +105,7 @@ export const FAULT_DISPLAY: { readonly [Kind in FaultKind]: FaultDisplay<Kind> }
     text: (who, { extra }) =>
       extra === 0
         ? `You moved ${who} back near the others`
-        : `You moved ${who} away: its messages take ${describeDuration(extra)} longer`,
+        : `You moved ${who} away: its messages take ${formatDuration(extra)} longer`,
   },
   corrupt: {
     mark: "settings",

@@ -9,7 +9,7 @@ import {
   type OperatorRequest,
 } from "../../../model/protocol/membership/membership.ts";
 import { shownName } from "../../names/shownNames.ts";
-import { describeDuration, formatNames } from "../format.ts";
+import { formatDuration, formatNames } from "../format.ts";
 
 type MemberFact = Extract<
   ReplicaEvent,
@@ -41,9 +41,9 @@ export function describeMembers({ voters, learners, outgoing }: Members, hasCont
 
 function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
   const who = shownName(learner);
-  if (caughtUp) return `${who} has caught up: round ${number} took ${describeDuration(took)}`;
+  if (caughtUp) return `${who} has caught up: round ${number} took ${formatDuration(took)}`;
   return number < MAX_CATCH_UP_ROUNDS
-    ? `${who} is still catching up: round ${number} took ${describeDuration(took)}`
+    ? `${who} is still catching up: round ${number} took ${formatDuration(took)}`
     : `${who} has not caught up in ${number} rounds: its link is too slow for the write rate`;
 }
 
@@ -98,7 +98,7 @@ export function describeMembershipCommand(command: OperatorCommand, hasControlle
     case "changeMembers":
       return `You asked to make ${formatNames(command.voters)} ${command.voters.length === 1 ? `the only ${member}` : `the ${member}s`}`;
     case "restartAll":
-      return `You started a rolling restart, ${command.byZone ? "zone by zone" : "one at a time"}, with ${describeDuration(command.lasts)} of downtime each`;
+      return `You started a rolling restart, ${command.byZone ? "zone by zone" : "one at a time"}, with ${formatDuration(command.lasts)} of downtime each`;
     case "cancelOrder":
       return "You cancelled a membership change or rolling restart";
     case "setMembership":

@@ -5,7 +5,7 @@ import { hasIndexOrRefresh, indexSettingsOf } from "../../../model/protocol/conf
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFrame.ts";
 import type { IndexRebuild } from "../../../model/protocol/replication/step.ts";
-import { describeDuration } from "../format.ts";
+import { formatDuration } from "../format.ts";
 import { hasOpenQuestion, selectLessonProgress } from "../lessons/lessonProgress.ts";
 
 export interface IndexState {
@@ -42,7 +42,7 @@ const COUNTDOWN_STEP = millis(100);
 function formatTimeLeft(left: Micros): string {
   const rounded = micros(Math.ceil(left / COUNTDOWN_STEP) * COUNTDOWN_STEP);
   if (rounded < seconds(10)) return `${toSeconds(rounded).toFixed(1)} s`;
-  return rounded < seconds(600) ? `${Math.ceil(toSeconds(rounded))} s` : describeDuration(rounded);
+  return formatDuration(seconds(Math.ceil(toSeconds(rounded))));
 }
 
 function timeUntil(end: Micros, now: Micros): Micros {

@@ -20,7 +20,7 @@ import type { ReplicaFrame } from "../../../model/protocol/replication/replicaFr
 import type { ClientFrame } from "../../../model/protocol/requests/clientFrame.ts";
 import { shownName } from "../../names/shownNames.ts";
 import { isConnected } from "../clusterSelectors.ts";
-import { describeDuration, formatNames } from "../format.ts";
+import { formatDuration, formatNames } from "../format.ts";
 import { filterVoters, listReplicaIds, withCurrentMembers } from "../membership/membershipView.ts";
 
 const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
@@ -139,7 +139,7 @@ function findQueriedReplica(facts: ReadFacts, client: ClientFrame): ReplicaFrame
       : replica.status.conditions.paused
         ? "is paused"
         : "has a corrupt log";
-  const timeout = describeDuration(facts.config.workload.clientTimeout);
+  const timeout = formatDuration(facts.config.workload.clientTimeout);
   return noAnswer(
     `${shownName(clientId)} asks ${shownName(readsAt)}, which ${why}. After ${timeout} without an answer, it will try another replica.`,
   );
@@ -311,6 +311,6 @@ function describeWait(
     return `${name} is behind what ${me} has already read, so ${me} waits.`;
   }
   if (readPolicy !== "bounded" || freshUntil >= virtualNow) return undefined;
-  const bound = describeDuration(stalenessBound);
+  const bound = formatDuration(stalenessBound);
   return `${name} cannot confirm that it was up to date within the last ${bound}, so ${me} waits.`;
 }

@@ -22,12 +22,7 @@ import {
   SPEED_STEPS,
   sliderPositionToRate,
 } from "../../../../src/view/layout/timeline/playbackSpeeds.ts";
-import {
-  describeRate,
-  describeRateShortfall,
-  formatDuration,
-  formatRate,
-} from "../../../../src/view/layout/timeline/timeFormat.ts";
+import { describeRate, describeRateShortfall, formatRate } from "../../../../src/view/layout/timeline/timeFormat.ts";
 import { timeTicks } from "../../../../src/view/layout/timeline/timeTicks.ts";
 import {
   cursorStep,
@@ -46,6 +41,7 @@ import {
   xToTime,
   zoomTimeView,
 } from "../../../../src/view/layout/timeline/timeWindow.ts";
+import { formatDuration } from "../../../../src/view/store/format.ts";
 import { aLeadership, r1, r2, r4 } from "../../../support/frameBuilders.ts";
 
 describe("the window", () => {
@@ -190,7 +186,7 @@ describe("formatting", () => {
 
   it("formats durations with two or three digits", () => {
     expect([0, 850, 2_400, 12_000, 348_200, 1_000_000, 4_230_000, 75_000_000].map(formatDuration)).toEqual(
-      "0 ms|850 µs|2.4 ms|12 ms|348 ms|1 s|4.2 s|75 s".split("|"),
+      "0 ms|0.9 ms|2.4 ms|12 ms|348 ms|1 s|4.2 s|75 s".split("|"),
     );
   });
 
@@ -261,7 +257,7 @@ describe("the lanes", () => {
 
   it("uses whole hours for the scale of a very long lag", () => {
     const ends = [0, 8, 900, 1_200, 4_000, 600_000].map((behind) => formatDuration(lagAxisMax(seconds(behind))));
-    expect(ends).toEqual(["100 ms", "10 s", "1000 s", "1 h", "2 h", "200 h"]);
+    expect(ends).toEqual(["100 ms", "10 s", "17 min", "1 h", "2 h", "8.3 days"]);
   });
 
   it("puts write times on a log scale from 1 ms to 2 s", () => {

@@ -134,7 +134,7 @@ describe("an explanation with a controller", () => {
       `"c1 was not told whether its put of Glass coffee carafe with filter (p-187) took effect, because r1 was still waiting for r2's confirmation and the in-sync set was already at its minimum size. r1 had to wait for r2 because 42 messages from r1 to r2 were lost; they were lost because you disconnected the link from r1 to r2."`,
     );
     expect(why("writeUnknown", [fault("pause", "r2")], { failoverAfter: "30s" })).toMatchInlineSnapshot(
-      `"c1 was not told whether its put of Glass coffee carafe with filter (p-187) took effect, because r1 was still waiting for r2's confirmation and r1 gives up on a follower only once it is declared down or lags by 30.0 s. r1 had to wait for r2 because you paused r2."`,
+      `"c1 was not told whether its put of Glass coffee carafe with filter (p-187) took effect, because r1 was still waiting for r2's confirmation and r1 gives up on a follower only once it is declared down or lags by 30 s. r1 had to wait for r2 because you paused r2."`,
     );
   });
 

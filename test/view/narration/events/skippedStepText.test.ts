@@ -88,7 +88,7 @@ describe("a skipped script step", () => {
         "The script would have set the rule “pre-vote” to on here. Your setting stays: off",
         "The script would have set the processing time to 1 ms and the disk sync time to 5 ms here. Your setting stays: the processing time at 0 ms and the disk sync time at 0 ms",
         "The script would have set search to approximate, with M 16, efConstruction 128 and ef 64 here. Your setting stays: exact",
-        "The script would have set random faults to “kill a replica every 30.0 s” here. Your setting stays: none",
+        "The script would have set random faults to “kill a replica every 30 s” here. Your setting stays: none",
         "The script would have set packet loss to 20% here. Your setting stays: 0%",
         "The script would have set packet loss to 0% and the bandwidth to unlimited on the link from r1 to r2 here. Your setting stays: packet loss at 20% and the bandwidth at 64 kB/s",
       ]

@@ -170,7 +170,7 @@ describe("the inspector", () => {
     await session.seek(micros(request.sentAt + 1));
     expect((await readText(session, request)).rule).toMatch(/^r1 is down/);
     await session.command({ kind: "message", flight: request.id, action: { kind: "delay", by: seconds(1) } });
-    expect((await readText(session, request)).status).toBe("Just sent. It arrives in 1.0 s.");
+    expect((await readText(session, request)).status).toBe("Just sent. It arrives in 1 s.");
     await session.seek(END);
     expect((await readText(session, request)).status).toMatch(/^It was lost at 1\./);
     await session.seek(millis(100));

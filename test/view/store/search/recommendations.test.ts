@@ -228,7 +228,7 @@ describe("the predicted responder", () => {
     const replicas = dead(healthyTrio, home);
     expect(predictRead(withPolicy("any", { replicas }), c1)).toMatchObject({
       replicaId: undefined,
-      reason: "c1 asks r1, which is down. After 2.0 s without an answer, it will try another replica.",
+      reason: "c1 asks r1, which is down. After 2 s without an answer, it will try another replica.",
     });
     const clients = healthyTrio.clients.map((client) => (client.clientId === c1 ? { ...client, readsAt: r2 } : client));
     expect(predictRead(withPolicy("any", { replicas, clients }), c1)).toMatchObject({

@@ -6,7 +6,7 @@ import type { ClientLayout, StageLayout } from "../../../layout/stage/stageLayou
 import { CLIENT_NAME_WIDTHS, SMALL_TEXT_SIZE } from "../../../layout/stage/stageSizes.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatClientName } from "../../../narration/storyPhrases.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import {
   appendHtml,
   appendSvg,
@@ -74,7 +74,7 @@ export function describeMissedWrite({ last, missed }: ClientFrame): Outcome | un
   const isAnswer = last?.outcome === "answered" || last?.outcome === "empty";
   if (missed === undefined || !isAnswer) return undefined;
   const found = missed.deleted ? "missed its delete" : "missed its write";
-  return { words: `${found} from ${describeDuration(missed.age)} ago`, brief: found, sign: "warning" };
+  return { words: `${found} from ${formatDuration(missed.age)} ago`, brief: found, sign: "warning" };
 }
 
 function outcome(
@@ -83,7 +83,7 @@ function outcome(
   timeout: Micros,
 ): Outcome {
   const by = shownName(target);
-  const took = endedAt === undefined ? "" : ` in ${describeDuration(micros(Math.max(0, endedAt - askedAt)))}`;
+  const took = endedAt === undefined ? "" : ` in ${formatDuration(micros(Math.max(0, endedAt - askedAt)))}`;
   switch (kind) {
     case "open":
       if (redirectedBy !== undefined) return { words: `redirected by ${redirectedBy}`, sign: "redirected" };
@@ -95,7 +95,7 @@ function outcome(
     case "empty":
       return { words: `${by} found nothing`, sign: "empty" };
     case "unknown":
-      return { words: `no reply in ${describeDuration(timeout)}: unknown`, sign: "unknown" };
+      return { words: `no reply in ${formatDuration(timeout)}: unknown`, sign: "unknown" };
     case "failed":
       return { words: "rejected, nothing written", sign: "failed" };
   }

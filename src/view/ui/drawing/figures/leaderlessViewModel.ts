@@ -10,7 +10,7 @@ import { leaderlessThreshold } from "../../../../model/protocol/replication/quor
 import type { ItemStatus, LeaderlessFrame, ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { findMemberRoleBeside } from "../../../store/controller/controllerStatusText.ts";
-import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
+import { formatCount, formatDuration, formatNames } from "../../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../../store/membership/membershipView.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { coordinatorHue } from "./coordinatorHues.ts";
@@ -183,7 +183,7 @@ export function buildLeaderlessViewModel(
     name,
     isDown: !alive,
     lacks: peer.lacks,
-    late: apart === undefined && replica.lag >= LONG_LAG ? describeDuration(replica.lag) : "",
+    late: apart === undefined && replica.lag >= LONG_LAG ? formatDuration(replica.lag) : "",
     ranges: peer.ranges,
     hue: coordinatorHue(replicaId, cluster),
     unsettledHue: context.frame.followed

@@ -2,7 +2,7 @@
 import { type Micros, micros, ZERO } from "../../../../base/units.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import type { FaultConditions } from "../../../../model/protocol/replication/step.ts";
-import { describeDuration, formatPercent } from "../../../store/format.ts";
+import { formatDuration, formatPercent } from "../../../store/format.ts";
 
 export interface MachineFault {
   readonly kind: "paused" | "quarantined" | "slow" | "refuses" | "lying" | "slowDisk" | "damaged" | "clock";
@@ -39,17 +39,17 @@ export function listMachineFaults({
       extraDiskSync > 0,
       "slowDisk",
       "slow disk",
-      `its disk takes ${describeDuration(extraDiskSync)} longer to sync`,
+      `its disk takes ${formatDuration(extraDiskSync)} longer to sync`,
     ),
     damaged: fault(disk.damaged, "damaged", "corrupt record", "a record on its disk is corrupt"),
   };
   return Object.values(badges).flat();
 }
 
-/** The fault of a clock in words: "clock 1.0 s ahead", "clock 20% fast", "clock twice as fast". */
+/** The fault of a clock in words: "clock 1 s ahead", "clock 20% fast", "clock twice as fast". */
 function describeClockFault(offset: Micros, drift: number): string {
   const parts: string[] = [];
-  if (offset !== ZERO) parts.push(`${describeDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`);
+  if (offset !== ZERO) parts.push(`${formatDuration(micros(Math.abs(offset)))} ${offset > 0 ? "ahead" : "behind"}`);
   if (drift === 1) parts.push("twice as fast");
   else if (drift !== 0) parts.push(`${formatPercent(Math.abs(drift))} ${drift > 0 ? "fast" : "slow"}`);
   return parts.length === 0 ? "" : `clock ${parts.join(", ")}`;

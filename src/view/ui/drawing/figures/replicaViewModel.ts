@@ -9,7 +9,7 @@ import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaFrame } from "../../../../model/protocol/replication/replicaFrame.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { describeOmittedEntries } from "../../../narration/replication/logGapText.ts";
-import { describeDuration, formatCount, formatNames } from "../../../store/format.ts";
+import { formatCount, formatDuration, formatNames } from "../../../store/format.ts";
 import { classifyLosses, type LossSplit } from "../../../store/writes/lostWrites.ts";
 import { LONG_LAG } from "./backlogText.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
@@ -175,12 +175,10 @@ export function buildReplicaViewModel(
     apart,
     queueDepth: isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
-    lag: isBehind ? describeDuration(replica.lag) : "",
+    lag: isBehind ? formatDuration(replica.lag) : "",
     unapplied,
     late:
-      mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG)
-        ? describeDuration(replica.lag)
-        : "",
+      mayLag && trailsLeader && replica.lag >= (replica.alive ? LONG_LAG : MIN_LAG) ? formatDuration(replica.lag) : "",
     faults: listMachineFaults(replica),
   };
   return { ...story, accessibleName: accessibleName(story, replica, cluster) };

@@ -2,7 +2,7 @@
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import { type ReplicaId, replicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
-import { type Micros, micros } from "../../../../base/units.ts";
+import type { Micros } from "../../../../base/units.ts";
 import type { Leadership } from "../../../../model/protocol/frame.ts";
 import type { WriteSample } from "../../../../model/protocol/samples.ts";
 import {
@@ -15,7 +15,7 @@ import { type LeaderInterval, leaderIntervalAt } from "../../../layout/timeline/
 import type { LaneName } from "../../../layout/timeline/timelineRows.ts";
 import { bucketAt, type WriteBucket } from "../../../layout/timeline/writeBuckets.ts";
 import { shownName } from "../../../names/shownNames.ts";
-import { describeDuration, formatPercent } from "../../../store/format.ts";
+import { formatDuration, formatPercent } from "../../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../../store/viewStore.ts";
 
 /** A value, and the replica to which it belongs. */
@@ -170,7 +170,7 @@ function shareText(share: number): string {
 }
 
 const FORMATTERS = {
-  lag: (lag: number) => describeDuration(micros(lag)),
+  lag: formatDuration,
   queue: String,
   kept: String,
   recall: shareText,
@@ -198,12 +198,12 @@ export function formatLaneValues(reading: LaneValues): Readonly<Record<LaneName,
     queue: ofReplica("queue"),
     kept: ofReplica("kept"),
     recall: ofReplica("recall"),
-    writes: { value: write?.outcome === "acknowledged" ? describeDuration(write.latency) : (write?.outcome ?? "–") },
+    writes: { value: write?.outcome === "acknowledged" ? formatDuration(write.latency) : (write?.outcome ?? "–") },
     quantiles: {
       value:
         p50 === undefined || p99 === undefined
           ? "–"
-          : `${describeDuration(p50).replace(" ms", "")}|${describeDuration(p99)}`,
+          : `${formatDuration(p50).replace(" ms", "")}|${formatDuration(p99)}`,
     },
     availability: { value: bucket === undefined ? "–" : shareText(bucket.availability) },
   };
@@ -245,7 +245,7 @@ export function describeLaneValues(
   const parts = [spokenBand(reading), `lag ${spoken(lag)}`, `${spokenQueue} ${spoken(queue)}`];
   if (keepsWrites) parts.push(`hints ${formatValueWithReplica(kept)}`);
   parts.push(`search recall ${spoken(recall)}`, `last write ${writes.value.replace("–", "none")}`);
-  if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${describeDuration(p50)}, p99 ${describeDuration(p99)}`);
+  if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${formatDuration(p50)}, p99 ${formatDuration(p99)}`);
   if (reading.bucket !== undefined) parts.push(`${availability.value} of writes acknowledged`);
   return `${formatClock(reading.at)}: ${parts.join("; ")}`;
 }

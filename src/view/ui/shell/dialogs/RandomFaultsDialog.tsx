@@ -4,7 +4,7 @@ import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { RandomFault, RandomFaultPlan } from "../../../../model/protocol/commands.ts";
 import { inSeconds, LIMITS } from "../../../../model/protocol/config/limits.ts";
 import { describeRandomFault } from "../../../narration/events/commandText.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
 import { FieldError } from "../../shared/controls/Field.tsx";
@@ -40,8 +40,8 @@ function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonl
   return (
     <div className="row wrap apart" role="status">
       <p>
-        {capitalize(describeRandomFault(plan, isSharded))} every {describeDuration(plan.every)}, for{" "}
-        {describeDuration(plan.lasts)}: {plural(struck, "fault")} so far.
+        {capitalize(describeRandomFault(plan, isSharded))} every {formatDuration(plan.every)}, for{" "}
+        {formatDuration(plan.lasts)}: {plural(struck, "fault")} so far.
       </p>
       <Button onClick={onEnd}>Stop random faults</Button>
     </div>

@@ -1,7 +1,7 @@
 /** The badge shown beside the stage while random faults are active. */
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { describeRandomFault } from "../../../narration/events/commandText.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 
 /** Clicking the badge stops the faults. */
@@ -11,7 +11,7 @@ export function RandomFaultsBadge() {
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (gameDay === undefined) return null;
   const { plan, struck } = gameDay;
-  const what = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${describeDuration(plan.every)}`;
+  const what = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${formatDuration(plan.every)}`;
   return (
     <button
       type="button"

@@ -16,7 +16,7 @@ import { listSinglePointsOfFailure } from "../../../../model/protocol/controller
 import { replicationDelays } from "../../../../model/protocol/network/roundTrips.ts";
 import { findFailoverTime } from "../../../../model/protocol/replication/failoverTime.ts";
 import { canSustainWrites, quorumRulesOf } from "../../../../model/protocol/replication/quorumRules.ts";
-import { describeDuration, formatList, formatShortDuration } from "../../../store/format.ts";
+import { formatDuration, formatList } from "../../../store/format.ts";
 
 /** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
 interface QuorumLatency {
@@ -68,9 +68,9 @@ export function describeFailoverTime({ cluster }: RunConfig): string | undefined
   const time = findFailoverTime(cluster);
   if (time === undefined) return undefined;
   const timeout = electionTimeoutOf(cluster);
-  if (timeout !== undefined) return `about ${formatShortDuration(timeout.min)} to ${formatShortDuration(time)}`;
+  if (timeout !== undefined) return `about ${formatDuration(timeout.min)} to ${formatDuration(time)}`;
   // The controller needs an election of its own only if its leading member was in that region.
-  return `${cluster.controller?.members === undefined ? "about" : "up to"} ${formatShortDuration(time)}`;
+  return `${cluster.controller?.members === undefined ? "about" : "up to"} ${formatDuration(time)}`;
 }
 
 /** True if the other regions may carry on without a write that was acknowledged in `region`, where the leader is. */
@@ -94,7 +94,7 @@ export function describeRegionOutages(config: RunConfig): string {
   if (needed.length > 0) sentences.push(`Without ${formatList(names(needed), "or")}, no write can be acknowledged.`);
   if (home !== undefined && spare.includes(home) && timeout !== undefined) {
     sentences.push(
-      `If ${home.name} fails, a new leader must be elected first. The election starts ${describeDuration(timeout.min)} to ${describeDuration(timeout.max)} later.`,
+      `If ${home.name} fails, a new leader must be elected first. The election starts ${formatDuration(timeout.min)} to ${formatDuration(timeout.max)} later.`,
     );
   }
   if (home !== undefined && spare.includes(home) && isRiskyRegion(config, home))
@@ -108,7 +108,7 @@ export function describeRegionOutages(config: RunConfig): string {
           ? "keeps its majority without any one region"
           : `loses its majority without ${formatList(zones, "or")}`;
     sentences.push(
-      `The controller ${place}, and gives up on a silent replica after ${describeDuration(silenceLimitOf(controller))}.`,
+      `The controller ${place}, and gives up on a silent replica after ${formatDuration(silenceLimitOf(controller))}.`,
     );
     if (controller.client === "sticky")
       sentences.push("Sticky clients stay with a silent leader, even after a failover.");

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { axisKindOf } from "../../drawing/timeAxis/axisKinds.ts";
 import { formatLaneValues, formatValueWithReplica } from "../../drawing/timeAxis/laneValues.ts";
 import { DialogFrame } from "../../shared/controls/DialogFrame.tsx";
@@ -47,8 +47,8 @@ function ValuesDialog({ shard }: { readonly shard: number | undefined }) {
                   {kind.keepsWrites ? <td>{formatValueWithReplica(texts.kept)}</td> : null}
                   <td>{formatValueWithReplica(texts.recall)}</td>
                   <td>{texts.writes.value}</td>
-                  <td>{bucket?.p50 === undefined ? "–" : describeDuration(bucket.p50)}</td>
-                  <td>{bucket?.p99 === undefined ? "–" : describeDuration(bucket.p99)}</td>
+                  <td>{bucket?.p50 === undefined ? "–" : formatDuration(bucket.p50)}</td>
+                  <td>{bucket?.p99 === undefined ? "–" : formatDuration(bucket.p99)}</td>
                   <td>{texts.availability.value}</td>
                 </tr>
               );

@@ -2,7 +2,7 @@
 import { ChevronsRight } from "lucide-react";
 import type { ReactNode } from "react";
 import { micros } from "../../../../base/units.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { isLessonOpen } from "../../../store/lessons/lessonProgress.ts";
 import { useAction } from "../../shared/controls/ActionButton.tsx";
 import { Button } from "../../shared/controls/Button.tsx";
@@ -15,7 +15,7 @@ export function PastNotice(): ReactNode {
   if (!isPast || !isOffered) return null;
   return (
     <div className="foot-past row apart small pad-x-2">
-      <p className="strong digits">You are {describeDuration(micros(distance))} in the past.</p>
+      <p className="strong digits">You are {formatDuration(micros(distance))} in the past.</p>
       <Button onClick={perform}>
         Back to now
         <ChevronsRight size={16} aria-hidden="true" />

@@ -3,9 +3,9 @@
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
-import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import type { AxisRows } from "../../../layout/timeline/timelineRows.ts";
 import { bucketLength } from "../../../layout/timeline/writeBuckets.ts";
+import { formatDuration } from "../../../store/format.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { setVisible } from "../../drawing/figures/domUpdates.ts";
 import { axisKindOf, rowName } from "../../drawing/timeAxis/axisKinds.ts";

@@ -4,7 +4,7 @@ import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../mode
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
-import { formatShortDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";
 import { SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
@@ -32,7 +32,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
             label="Rebuild lost replicas"
             value={healAfter === undefined || !canHeal ? "never" : "after"}
             choices={[
-              { value: "after", label: `After ${formatShortDuration(time)}` },
+              { value: "after", label: `After ${formatDuration(time)}` },
               { value: "never", label: "Never" },
             ]}
             onChoose={(value) =>

@@ -2,7 +2,6 @@
 
 import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
-import { toSeconds } from "../../../../base/units.ts";
 import { electsLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { onlyLeaderAnswers, replicasToAcknowledge } from "../../../../model/protocol/config/effectiveConfig.ts";
 import { meetsRequirement, type Requirement } from "../../../../model/protocol/guarantees/requirement.ts";
@@ -18,6 +17,7 @@ import {
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import { acknowledgesAtOnce, formatReplicaNames } from "../../../narration/storyPhrases.ts";
+import { formatDuration } from "../../../store/format.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { PuzzleAttempt } from "./attempts.ts";
@@ -147,7 +147,7 @@ export function explainPuzzleFailure(
   if (outcome === undefined) return `Your attempt could not be checked: ${failure}`;
   if (moves.length === 0 && state.lesson?.inputs.commands.length === 0) return "Nothing changes until you make a move.";
   if (outcome.foul === undefined && outcome.lateBy !== undefined)
-    return `Right, but too slow. The cluster recovers, but needs about ${toSeconds(outcome.lateBy)} s more to reach the goal.`;
+    return `Right, but too slow. The cluster recovers, but needs about ${formatDuration(outcome.lateBy)} more to reach the goal.`;
   const causes = puzzle.goal.map((requirement, place) => {
     const reading = outcome.readings.at(-1)?.values[place];
     return meetsRequirement(requirement, reading)

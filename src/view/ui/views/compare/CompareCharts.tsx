@@ -11,7 +11,7 @@ import {
 } from "../../../layout/comparisonCharts.ts";
 import { lastSampleAt, SMALLEST_LAG_AXIS, SMALLEST_QUEUE_AXIS } from "../../../layout/timeline/laneScales.ts";
 import { timeTicks } from "../../../layout/timeline/timeTicks.ts";
-import { describeDuration, formatCount, formatPercent } from "../../../store/format.ts";
+import { formatCount, formatDuration, formatPercent } from "../../../store/format.ts";
 import { LineSample, RunLine } from "./LineSample.tsx";
 import type { Playhead } from "./playhead.ts";
 import type { NamedColumn } from "./runNames.ts";
@@ -26,15 +26,14 @@ interface ChartSpec {
   readonly least: number;
 }
 
-const microseconds = (value: number) => describeDuration(micros(value));
-const milliseconds = (value: number) => describeDuration(micros(value * 1_000));
+const milliseconds = (value: number) => formatDuration(micros(value * 1_000));
 
 const share = (value: number) => formatPercent(Math.round(value * 1_000) / 1_000);
 /** The fraction of true nearest neighbours that the worst replica misses (1 - recall). */
 const missed: PointAccessor = ({ recall }) => (recall === null ? null : 1 - recall);
 
 const CHARTS: readonly ChartSpec[] = [
-  { name: "Maximum lag", read: ({ lag }) => lag, words: microseconds, scale: "even", least: SMALLEST_LAG_AXIS },
+  { name: "Maximum lag", read: ({ lag }) => lag, words: formatDuration, scale: "even", least: SMALLEST_LAG_AXIS },
   {
     name: "Longest queue",
     read: ({ queueDepth }) => queueDepth,

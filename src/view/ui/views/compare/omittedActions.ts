@@ -6,7 +6,7 @@ import type { Micros } from "../../../../base/units.ts";
 import { type ComparisonRequest, changesComparedSetting } from "../../../../model/protocol/comparison.ts";
 import { electsLeader, hasController, hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
 import { concernsOnlyController } from "../../../../model/protocol/config/convertClusterType.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { nameAction } from "./ownFaults.ts";
 import type { NamedRun } from "./runNames.ts";
 
@@ -39,7 +39,7 @@ function describeColumnsWithoutController(order: ComparisonRequest): readonly st
     notes.push(`Columns without a controller leave out what happens to it at ${listTimes(dropped)}.`);
   if (controller !== undefined && columns.some(electsLeader))
     notes.push(
-      `The controller tolerates ${describeDuration(controller.failoverAfter)} of silence, and an election starts within ${describeDuration(electionTimeout.max)}.`,
+      `The controller tolerates ${formatDuration(controller.failoverAfter)} of silence, and an election starts within ${formatDuration(electionTimeout.max)}.`,
     );
   if (refreshInterval > 0 && !columns.every(hasLeader)) notes.push("Leaderless has no refresh interval.");
   return notes;

@@ -2,7 +2,7 @@
 import type { ComparedSettings } from "../../../../model/protocol/comparison.ts";
 import type { ClusterConfig, ClusterKind, ReadPolicy } from "../../../../model/protocol/config/config.ts";
 import { READ_POLICY_LABELS } from "../../../narration/events/commandText.ts";
-import { describeDuration } from "../../../store/format.ts";
+import { formatDuration } from "../../../store/format.ts";
 
 /** A dropdown option. Selecting it applies `sets` to the column. */
 export interface ColumnChoice {
@@ -43,7 +43,7 @@ function policyChoices({ replicaCount, stalenessBound }: ClusterConfig): readonl
   return [
     ...POLICIES.map((readPolicy) => ({
       value: readPolicy,
-      label: `reads: ${readPolicy === "bounded" ? `at most ${describeDuration(stalenessBound)} stale` : READ_POLICY_LABELS[readPolicy]}`,
+      label: `reads: ${readPolicy === "bounded" ? `at most ${formatDuration(stalenessBound)} stale` : READ_POLICY_LABELS[readPolicy]}`,
       sets: { readPolicy },
     })),
     ...rangeFromOne(replicaCount).map((readQuorum) => ({

@@ -17,8 +17,8 @@ import { formatSearchSeconds } from "../../../../drill/searches/searchText.ts";
 import { listAgreementWarnings } from "../../../../drill/warnedResults.ts";
 import { mayDropFollowers } from "../../../../model/protocol/replication/quorumRules.ts";
 import { shardName } from "../../../../model/protocol/shards/shards.ts";
-import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import type { CellOutage, DrillResult, WrongAnswer } from "../../../store/drillResult.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { listMoments, listPhaseEndings, type Milestone, withWrongAnswer } from "./drillMoments.ts";
 
 type Phases = TrialExplanation["phases"];

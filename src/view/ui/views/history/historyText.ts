@@ -12,10 +12,9 @@ import {
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import { getSlowDuration } from "../../../layout/guarantees/historyBars.ts";
 import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/guarantees/historyDots.ts";
-import { formatDuration } from "../../../layout/timeline/timeFormat.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { formatProductValue } from "../../../narration/search/productNotes.ts";
-import { formatList } from "../../../store/format.ts";
+import { formatDuration, formatList } from "../../../store/format.ts";
 
 function formatContent(payload: ItemPayload | undefined): string {
   return payload === undefined ? "nothing" : formatProductValue(payload);

@@ -1,7 +1,7 @@
 /** The time that the settings give one replica's search, as a bar whose full length is a scan of every vector. */
 import type { ReactNode } from "react";
-import { toMillis } from "../../../../base/units.ts";
 import { searchTime } from "../../../../model/protocol/search/searchTime.ts";
+import { formatDuration } from "../../../store/format.ts";
 import { selectWithheld } from "../../../store/search/indexState.ts";
 import type { ReplicaSearch } from "../../../store/search/searchPair.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
@@ -13,7 +13,7 @@ export function SearchCost({ search: { replicaId, path } }: { readonly search: R
   const time = path === undefined ? cluster.scanTime : searchTime(cluster, replicaId, path.ef);
   return (
     <p className="target-cost">
-      <b>{toMillis(time)} ms</b> per {path === undefined ? "scan" : "search"}
+      <b>{formatDuration(time)}</b> per {path === undefined ? "scan" : "search"}
       <span style={{ width: `${(100 * time) / cluster.scanTime}%` }} />
     </p>
   );

@@ -62,7 +62,7 @@ it("counts a queue beside a follower's role", () => {
 
 it("shows lag and queue in every role, and instead of the role on a small card", () => {
   const behind = { lag: seconds(3), queueDepth: 11 };
-  const backlog = ["lag 3.0 s", "queue 11"];
+  const backlog = ["lag 3 s", "queue 11"];
   for (const role of ["follower", "candidate", "leader"] as const) {
     const parts = { ...behind, status: { role } };
     expect(cardTexts(parts)).toEqual([expect.any(String), ...backlog]);
@@ -72,7 +72,7 @@ it("shows lag and queue in every role, and instead of the role on a small card",
 });
 
 it("joins lag and queue in one label on a phone", () => {
-  expect(cardTexts({ lag: seconds(3), queueDepth: 11 }, { textSize: 13 })).toEqual(["follower", "lag 3.0 s, queue 11"]);
+  expect(cardTexts({ lag: seconds(3), queueDepth: 11 }, { textSize: 13 })).toEqual(["follower", "lag 3 s, queue 11"]);
 });
 
 it("does not name the followers of a large cluster", () => {
@@ -90,7 +90,7 @@ it.each([
   const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
   const space = { isTerse: false, backlogLines: 2, textSize: 17, hasGoneLine: false, namesFollower: true } as const;
   const { backlog = [] } = simpleCardText(story, { ...story, ...space, missing: 0, gone: 0 });
-  expect(backlog.map(({ text }) => text)).toEqual([`queue ${queueDepth}`, "lag 3.0 s"]);
+  expect(backlog.map(({ text }) => text)).toEqual([`queue ${queueDepth}`, "lag 3 s"]);
   expect(backlog[0]?.signs?.filled.match(/M/g)).toHaveLength(blocks);
 });
 
@@ -107,7 +107,7 @@ it("keeps the role, lag and queue on the smallest detailed card", () => {
     const { title } = detailedCardText(story, { ...story, isTerse: true, isFull: false, hasNote: false });
     return title.flatMap(({ text }) => text || []);
   });
-  expect(titles).toEqual([["leader"], ["follower"], ["6.0 s", "■ 28"], ["r1", "down"]]);
+  expect(titles).toEqual([["leader"], ["follower"], ["6 s", "■ 28"], ["r1", "down"]]);
 });
 
 it("keeps the title of a lagging leader only if the leader still has a majority", () => {

@@ -24,7 +24,7 @@ it("shows a follower's lag unless it would round to zero", () => {
 });
 
 it("shows a leader's lag once it is unable to commit", () => {
-  expect(displayedLags(seconds(5))).toEqual(["5.0 s", "5.0 s"]);
+  expect(displayedLags(seconds(5))).toEqual(["5 s", "5 s"]);
 });
 
 it("shows no lag for a replica with a complete log while there is no leader", () => {
@@ -39,5 +39,5 @@ it("shows no lag for a replica with a complete log while there is no leader", ()
     buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow),
   );
   expect(whole).toMatchObject({ lag: "", late: "", unapplied: "1 not applied" });
-  expect(short).toMatchObject({ lag: "6.0 s", late: "6.0 s", unapplied: "" });
+  expect(short).toMatchObject({ lag: "6 s", late: "6 s", unapplied: "" });
 });

@@ -473,7 +473,7 @@ describe("on a phone", () => {
     await user.click(screen.getByRole("button", { name: "Timeline" }));
     expect(screen.queryByText(/in the past/)).toBeNull();
     await emit({ virtualNow: millis(2_742), travelled: { ...aFrame().travelled, end: millis(12_742) } });
-    expect(screen.getByText("You are 10.0 s in the past.")).toBeVisible();
+    expect(screen.getByText("You are 10 s in the past.")).toBeVisible();
     await user.click(screen.getByRole("button", { name: "Back to now" }));
     await vi.waitFor(() => expect(session.sought).toHaveLength(1));
     expect(session.sought[0]).toEqual(millis(12_742));

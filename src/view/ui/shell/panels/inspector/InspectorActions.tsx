@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { selectInspected } from "../../../../store/inspection/inspectorPanel.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
@@ -27,7 +27,7 @@ function DelayMenu(props: PopupProps): ReactNode {
     <PopupMenu {...props} align="start">
       {MESSAGE_DELAYS.map((by) => (
         <Menu.Item key={by} className="menu-item" onClick={() => actOnMessage(services, { kind: "delay", by })}>
-          Delay by {describeDuration(by)}
+          Delay by {formatDuration(by)}
         </Menu.Item>
       ))}
     </PopupMenu>

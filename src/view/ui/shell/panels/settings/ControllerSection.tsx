@@ -5,7 +5,7 @@ import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/con
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
 import { setControllerOptions } from "../../../../controllers/failoverSettings.ts";
 import { findPlacement, listPlacements, moveController } from "../../../../store/controller/controllerPlacements.ts";
-import { formatShortDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
@@ -162,7 +162,7 @@ export function ControllerSection({ config: { cluster } }: { readonly config: Ru
   return (
     <SettingsSection
       title="Controller"
-      summary={`failover timeout ${formatShortDuration(cluster.controller.failoverAfter)}`}
+      summary={`failover timeout ${formatDuration(cluster.controller.failoverAfter)}`}
     >
       <ControllerForm cluster={cluster} controller={cluster.controller} />
     </SettingsSection>

@@ -4,7 +4,7 @@ import { plural } from "../../../../../base/formatText.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { changeRetries } from "../../../../controllers/changeRetries.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
@@ -27,7 +27,7 @@ function ClientFields({ config }: { readonly config: RunConfig }) {
       <NumberSettingField setting={RETRIES_SETTING} config={config} />
       <NumberSettingField setting={BACKOFF_SETTING} config={config} />
       <p className="note">
-        A read or search times out after {describeDuration(clientTimeout)}. The backoff is the wait before the first
+        A read or search times out after {formatDuration(clientTimeout)}. The backoff is the wait before the first
         retry, and doubles for each further retry. Writes that time out are not retried.
       </p>
       <SwitchField

@@ -3,7 +3,7 @@ import { millis } from "../../../../../base/units.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { defaultVisitTime } from "../../../../../model/protocol/search/searchTime.ts";
 import { rewriteRun } from "../../../../controllers/runLifecycle.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { INSERT_TIME_SETTING } from "./indexSettings.ts";
@@ -11,7 +11,7 @@ import { NumberSettingField } from "./NumberSettingField.tsx";
 
 /** Long enough to notice beside the network's latency, and short enough for the default rate of searches. */
 const SCAN_TIME = millis(100);
-const SLOW_SCANS = `exact searches that take ${describeDuration(SCAN_TIME)}`;
+const SLOW_SCANS = `exact searches that take ${formatDuration(SCAN_TIME)}`;
 
 /** No command changes the time of a search, so the same events are replayed with it. */
 function replayWithScanTime(services: AppServices): Promise<void> {
@@ -41,7 +41,7 @@ export function RebuildField({ config }: { readonly config: RunConfig }) {
       </p>
       {isUnnoticed ? (
         <Button onClick={() => void replayWithScanTime(services)}>
-          Replay with {describeDuration(SCAN_TIME)} per exact search
+          Replay with {formatDuration(SCAN_TIME)} per exact search
         </Button>
       ) : null}
     </>

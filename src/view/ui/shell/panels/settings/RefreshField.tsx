@@ -1,7 +1,7 @@
 /** The refresh interval. It cannot change during a run, so the same events are replayed with the new value. */
 import { type Micros, micros, millis, seconds, ZERO } from "../../../../../base/units.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { type AppServices, useServices } from "../../../shared/hooks/appContext.ts";
 import { replayWithSetting } from "./replayWithSetting.ts";
@@ -9,8 +9,7 @@ import { replayWithSetting } from "./replayWithSetting.ts";
 const COMMON_INTERVALS = [ZERO, millis(200), seconds(1), seconds(5), seconds(30)];
 
 function replayWithInterval(services: AppServices, refreshInterval: Micros): Promise<void> {
-  const setting =
-    refreshInterval === 0 ? "no refresh interval" : `a refresh every ${describeDuration(refreshInterval)}`;
+  const setting = refreshInterval === 0 ? "no refresh interval" : `a refresh every ${formatDuration(refreshInterval)}`;
   return replayWithSetting(services, { refreshInterval }, setting);
 }
 
@@ -24,7 +23,7 @@ export function RefreshField({ config }: { readonly config: RunConfig }) {
         label="Refresh interval"
         row
         value={String(refreshInterval)}
-        choices={intervals.map((one) => ({ value: String(one), label: one === 0 ? "None" : describeDuration(one) }))}
+        choices={intervals.map((one) => ({ value: String(one), label: one === 0 ? "None" : formatDuration(one) }))}
         onChoose={(chosen) => void replayWithInterval(services, micros(Number(chosen)))}
       />
       <p className="note">

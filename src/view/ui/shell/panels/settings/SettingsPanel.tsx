@@ -6,7 +6,7 @@ import { electsLeader } from "../../../../../model/protocol/config/clusterTraits
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { timingWarnings } from "../../../../../model/protocol/config/timeouts.ts";
 import { longestLatency } from "../../../../../model/protocol/network/latency.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { isPuzzleOpen } from "../../../../store/lessons/puzzle.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { ControllerSection } from "./ControllerSection.tsx";
@@ -70,7 +70,7 @@ function TimingSection({ config }: { readonly config: RunConfig }) {
 function LinkOverridesNote({ config }: { readonly config: RunConfig }) {
   const own = config.network.overrides.map(({ quality }) => longestLatency(quality.latency));
   if (own.length === 0) return null;
-  const [least, most] = [Math.min(...own), Math.max(...own)].map((most) => describeDuration(micros(most)));
+  const [least, most] = [Math.min(...own), Math.max(...own)].map((most) => formatDuration(micros(most)));
   const range = least === most ? least : `${least} to ${most}`;
   return (
     <p className="note">

@@ -3,6 +3,7 @@ import { type Micros, NEVER, seconds, toSeconds } from "../../../../../base/unit
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../../../model/protocol/config/config.ts";
 import { LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { type NamedRange, parseNumber } from "../../../shared/controls/parseNumber.ts";
 
 export const CONTROLLER_OPTIONS = [
@@ -150,6 +151,6 @@ export function parseControllerForm(
   if (option === undefined) return controller;
   return {
     option,
-    message: `${CONTROLLER_FIELDS[option].label} must be longer than the heartbeat interval, ${toSeconds(cluster.heartbeatInterval)} s.`,
+    message: `${CONTROLLER_FIELDS[option].label} must be longer than the heartbeat interval, ${formatDuration(cluster.heartbeatInterval)}.`,
   };
 }

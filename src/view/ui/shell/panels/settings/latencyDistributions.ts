@@ -6,7 +6,7 @@ import {
   meanLatency,
   shortestLatency,
 } from "../../../../../model/protocol/network/latency.ts";
-import { describeDuration, formatPercent } from "../../../../store/format.ts";
+import { formatDuration, formatPercent } from "../../../../store/format.ts";
 
 type LatencyKind = LatencyModel["kind"];
 
@@ -61,17 +61,17 @@ export function convertLatencyModel(model: LatencyModel, kind: LatencyKind): Lat
 /** A text such as "Mean 12.5 ms, 999 of 1,000 within 15 ms. Never below 10 ms, so the cut at 1 ms changes nothing." */
 export function summarizeLatencyModel(model: LatencyModel, minimum: Micros, extra: Micros = ZERO): string {
   const mean = meanLatency(model) + extra;
-  const tail = describeDuration(micros(longestLatency(model) + extra));
+  const tail = formatDuration(micros(longestLatency(model) + extra));
   const middle = Number.isFinite(mean)
-    ? `Mean ${describeDuration(micros(mean))}`
+    ? `Mean ${formatDuration(micros(mean))}`
     : "No finite mean (the tail is too heavy)";
   const share = model.kind === "mixture" ? `; ${formatMixture(model.parts)}` : "";
   if (extra > 0)
-    return `${middle}, 99.9% within ${tail}${share}. This includes ${describeDuration(extra)} for the distance between the two ends, on top of the values above.`;
+    return `${middle}, 99.9% within ${tail}${share}. This includes ${formatDuration(extra)} for the distance between the two ends, on top of the values above.`;
   const cut =
     shortestLatency(model) < minimum
-      ? ` Shorter delays are rounded up to ${describeDuration(minimum)}.`
-      : ` Never below ${describeDuration(shortestLatency(model))}, so the minimum of ${describeDuration(minimum)} has no effect.`;
+      ? ` Shorter delays are rounded up to ${formatDuration(minimum)}.`
+      : ` Never below ${formatDuration(shortestLatency(model))}, so the minimum of ${formatDuration(minimum)} has no effect.`;
   return `${middle}, 99.9% within ${tail}${share}.${cut}`;
 }
 

@@ -1,16 +1,16 @@
 /** The summaries of folded sections that depend on more than one value. */
 import { formatPercent, plural } from "../../../../../base/formatText.ts";
-import { micros, toMillis } from "../../../../../base/units.ts";
+import { micros } from "../../../../../base/units.ts";
 import { electsLeader } from "../../../../../model/protocol/config/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { meanLatency } from "../../../../../model/protocol/network/latency.ts";
-import { formatCount, formatShortDuration } from "../../../../store/format.ts";
+import { formatDuration, formatDurationRange } from "../../../../store/format.ts";
 
 export function summarizeNetwork({ quality, minimumLatency }: NetworkConfig): string {
   const { latency, latencyByClass, loss } = quality;
   const means = [latencyByClass?.request, latencyByClass?.reply].map((model = latency) => {
     const mean = Math.max(meanLatency(model), minimumLatency);
-    return Number.isFinite(mean) ? formatShortDuration(micros(mean)) : "∞";
+    return Number.isFinite(mean) ? formatDuration(micros(mean)) : "∞";
   });
   const delay = [...new Set(means)].join(" / ");
   return loss === 0 ? `mean ${delay}` : `${delay}, ${formatPercent(loss)} loss`;
@@ -23,9 +23,9 @@ export function summarizeLinks({ overrides }: NetworkConfig, distantReplicas: nu
 }
 
 export function summarizeTimings(cluster: ClusterConfig): string {
-  if (!electsLeader(cluster)) return `every ${formatShortDuration(cluster.heartbeatInterval)}`;
+  if (!electsLeader(cluster)) return `every ${formatDuration(cluster.heartbeatInterval)}`;
   const { min, max } = cluster.electionTimeout;
-  return `${[...new Set([min, max])].map((time) => formatCount(toMillis(time))).join("–")} ms`;
+  return formatDurationRange(min, max, "–");
 }
 
 /** Names the first kind of request that the clients send at all. */
@@ -41,5 +41,5 @@ export function summarizeWorkload({
 
 export function summarizeCosts({ processingCost, diskSync }: ClusterConfig): string {
   const costs = Object.entries({ CPU: processingCost, disk: diskSync }).filter(([, time]) => time > 0);
-  return costs.map(([name, time]) => `${name} ${toMillis(time)} ms`).join(", ") || "instant";
+  return costs.map(([name, time]) => `${name} ${formatDuration(time)}`).join(", ") || "instant";
 }

@@ -9,7 +9,7 @@ import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardResponses, omitsShards } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatAnsweringShards } from "../../../../narration/shards/shardPreviewText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { hasOpenQuestion } from "../../../../store/lessons/lessonProgress.ts";
 import { isShardPreview } from "../../../../store/shards/shownSearch.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
@@ -66,7 +66,7 @@ export function ComparedSearchHeader({
   return (
     <>
       <strong className="block">
-        {when}: <span className="unbroken">{describeDuration(between(askedAt, endedAt))}</span>
+        {when}: <span className="unbroken">{formatDuration(between(askedAt, endedAt))}</span>
       </strong>{" "}
       <span className={heard < parts.length ? "warning strong" : "quiet"}>
         {heard} of {parts.length} <span className="shards-more">shards</span>
@@ -179,7 +179,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest, highlightsHedg
             <span className={later.length > 0 ? "shards-more" : undefined}>
               {first === undefined ? "" : ": "}
               {part.outcome === "answered"
-                ? describeDuration(took)
+                ? formatDuration(took)
                 : part.outcome === "silent"
                   ? "no reply"
                   : "not queried"}

@@ -12,7 +12,7 @@ import {
 } from "../../../../../model/protocol/shards/shardingCapacity.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { describeShardingBenchmark } from "../../../../narration/shards/shardedSearchText.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { DialogFrame } from "../../../shared/controls/DialogFrame.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";
@@ -176,7 +176,7 @@ export default function ShardScalingDialog() {
   const [shown, setShown] = useState(first);
   const openDialog = useView((state) => state.openDialog);
   const common = { copies, measured, shown, onShow: setShown };
-  const costs = `A machine takes ${describeDuration(message)} to process a message, and ${describeDuration(scan)} to scan all the data.`;
+  const costs = `A machine takes ${formatDuration(message)} to process a message, and ${formatDuration(scan)} to scan all the data.`;
   return (
     <DialogFrame
       title="How does sharding scale?"

@@ -1,7 +1,7 @@
 /** The label of a partition line, with the partition's age. */
 import { micros } from "../../../../../base/units.ts";
 import type { StageLayout } from "../../../../layout/stage/stageLayout.ts";
-import { describeDuration, formatNames } from "../../../../store/format.ts";
+import { formatDuration, formatNames } from "../../../../store/format.ts";
 import { useView } from "../../../shared/hooks/appContext.ts";
 import { computeTagStyle } from "./tagStyle.ts";
 
@@ -15,7 +15,7 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   const sides = groups.map((group) => formatNames(group)).join(" from ");
   // A duration below a second is not shown, because it is not interesting yet.
   const hasAge = age >= 1_000_000 && tag.hasAge;
-  const text = hasAge ? `partition, ${describeDuration(micros(age))}` : "partition";
+  const text = hasAge ? `partition, ${formatDuration(micros(age))}` : "partition";
   return (
     <span
       className="stage-tag partition-tag strong unbroken quiet digits"

@@ -11,7 +11,7 @@ import {
   type ReplicaDrag,
 } from "../../../../layout/network/replicaDistances.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { getLessonPauseReason, isAwaitingGuess } from "../../../../store/lessons/lessonProgress.ts";
 import { filterVoters } from "../../../../store/membership/membershipView.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
@@ -34,7 +34,7 @@ function immovableReason(state: ViewState): string | undefined {
 /** The resulting latency to the nearest other voter, such as "53 ms". */
 function formatLatency(frame: Frame, pull: ReplicaDrag): string {
   const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
-  return describeDuration(latencyToNearestReplica(frame, pull, voters));
+  return formatDuration(latencyToNearestReplica(frame, pull, voters));
 }
 
 /**

@@ -10,7 +10,7 @@ import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";
 import { shownName } from "../../../../names/shownNames.ts";
-import { describeDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import { identifyMessage } from "../../../../store/inspection/inspectorPanel.ts";
 import { MESSAGE_GLYPHS } from "../../../drawing/figures/messageShapes.ts";
 import { isEmbedded } from "../../../shared/browser/embedUrl.ts";
@@ -40,7 +40,7 @@ function actionEntries(
   });
   return [
     entry("Drop", "drop", { kind: "drop" }),
-    ...MESSAGE_DELAYS.map((by) => entry(`Delay by ${describeDuration(by)}`, `delay${by}`, { kind: "delay", by })),
+    ...MESSAGE_DELAYS.map((by) => entry(`Delay by ${formatDuration(by)}`, `delay${by}`, { kind: "delay", by })),
     entry("Duplicate", "duplicate", { kind: "duplicate" }),
   ];
 }
@@ -56,7 +56,7 @@ function chooseMessageAction(flight: MessageFrame): Pick<MenuEntry, "choices" | 
 
 /** A message in words: "vote request r1 → r2, 4 ms to go". */
 function describeMessage({ shape, from, to, deliverAt }: MessageFrame, now: Micros): string {
-  const left = describeDuration(micros(Math.max(0, deliverAt - now)));
+  const left = formatDuration(micros(Math.max(0, deliverAt - now)));
   return `${MESSAGE_GLYPHS[shape].name} ${shownName(from)} → ${shownName(to)}, ${left} to go`;
 }
 

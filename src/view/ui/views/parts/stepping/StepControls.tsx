@@ -5,7 +5,7 @@ import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
 import { type StepSubject, takeStep } from "../../../../controllers/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
-import { formatShortDuration } from "../../../../store/format.ts";
+import { formatDuration } from "../../../../store/format.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { Button } from "../../../shared/controls/Button.tsx";
@@ -53,7 +53,7 @@ export function StepControls({ hasItem = false }: { readonly hasItem?: boolean }
   return (
     <div className="rows gap-1">
       <p className={isAtEnd ? "note" : "only-read"} role="status">
-        {isAtEnd ? `There is no further step within ${formatShortDuration(NEXT_STEP_HORIZON)}.` : ""}
+        {isAtEnd ? `There is no further step within ${formatDuration(NEXT_STEP_HORIZON)}.` : ""}
       </p>
       {isOfItem ? <Suggestion onDone={() => next.current?.focus()} /> : null}
       {hasChoice ? (

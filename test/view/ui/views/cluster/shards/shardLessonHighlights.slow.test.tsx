@@ -62,7 +62,7 @@ it("shows a search that waits for a crashed machine beside one that hedges", asy
   await show(2, "answered");
   expect(await marks()).toContainEqual(expect.stringMatching(/^[BCD] \| m4: no reply$/));
   await show(4, "asking");
-  expect(await marks()).toEqual(["m4 | down", "Before: 2.0 s | 5 of 6 shards", expect.stringMatching(/m4: no reply$/)]);
+  expect(await marks()).toEqual(["m4 | down", "Before: 2 s | 5 of 6 shards", expect.stringMatching(/m4: no reply$/)]);
   expect(screen.getByText("Now: ?")).toBeVisible();
   await show(4, "answered");
   expect(await marks()).toEqual(

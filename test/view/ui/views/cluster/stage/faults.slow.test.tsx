@@ -317,7 +317,7 @@ describe("random faults", () => {
 
   it("show a badge on the stage that stops them", async () => {
     const app = await renderApp({ frame: aFrame({ gameDay: { plan, nextAt: seconds(17), struck: 3 } }) });
-    const tag = figure(/^Stop random faults, 3 so far: pause a replica every 30\.0 s$/);
+    const tag = figure(/^Stop random faults, 3 so far: pause a replica every 30 s$/);
     await app.user.click(tag);
     expect(app.session.commands).toEqual([{ kind: "setGameDay", plan: undefined }]);
     await app.emit({ gameDay: undefined });

@@ -271,7 +271,7 @@ describe("links and clients", () => {
     const { emit } = await renderStage({ frame: asked("acknowledged") });
     expect(figure(/^client c1, 1 active, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
     await emit({ clients: asked("unknown").clients });
-    expect(figure(/^client c1, 1 active, put p-318: no reply in 2.0 s: unknown$/)).toBeInTheDocument();
+    expect(figure(/^client c1, 1 active, put p-318: no reply in 2 s: unknown$/)).toBeInTheDocument();
     await emit({ clients: asked("empty").clients });
     expect(figure(/client c1.*found nothing$/)).toBeInTheDocument();
   });
@@ -501,11 +501,7 @@ describe("a machine fault", () => {
     ["unsafe sync", "its disk reports syncs too early", ill({}, { disk: { lies: true, damaged: false } })],
     ["slow disk", "its disk takes 20 ms longer to sync", ill({ extraDiskSync: millis(20) })],
     ["corrupt record", "a record on its disk is corrupt", ill({}, { disk: { lies: false, damaged: true } })],
-    [
-      "clock 1.0 s behind, 20% fast",
-      "clock 1.0 s behind, 20% fast",
-      ill({ clockOffset: seconds(-1), clockDrift: 0.2 }),
-    ],
+    ["clock 1 s behind, 20% fast", "clock 1 s behind, 20% fast", ill({ clockOffset: seconds(-1), clockDrift: 0.2 })],
   ])("appears as a badge and in the accessible name: %s", async (words, told, frame) => {
     await renderStage({ frame });
     const sick = figure(new RegExp(`^replica r2, follower of r1, term 1, ${told}$`));

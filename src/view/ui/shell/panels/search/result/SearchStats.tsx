@@ -4,7 +4,7 @@
  */
 import { between } from "../../../../../../base/units.ts";
 import { countUnsuccessful } from "../../../../../../model/protocol/requests/requests.ts";
-import { describeDuration, formatCount } from "../../../../../store/format.ts";
+import { formatCount, formatDuration } from "../../../../../store/format.ts";
 import { useView } from "../../../../shared/hooks/appContext.ts";
 
 /** Large counters. All but the first count failures, and are highlighted when above zero. */
@@ -49,7 +49,7 @@ export function SearchStats() {
       <p className="note">
         {lastRightAt === undefined
           ? "No correct responses yet."
-          : `Last correct response ${describeDuration(between(lastRightAt, now))} ago.`}
+          : `Last correct response ${formatDuration(between(lastRightAt, now))} ago.`}
       </p>
     </section>
   );
