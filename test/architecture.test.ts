@@ -140,14 +140,14 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "shell/partition": [],
   "shell/writeList": [],
   "shell/panels/events": [],
-  "shell/panels/inspector": ["views/cluster/stage", "views/parts/stepping"],
+  "shell/panels/inspection": ["views/cluster/stage", "views/parts/stepping"],
   "shell/panels/settings": [],
-  "shell/panels/write": ["drawing/productImages", "files/importVectors", "views/parts/stepping"],
+  "shell/panels/following": ["drawing/productImages", "files/importVectors", "views/parts/stepping"],
   "shell/panels/search/result": [
     "drawing/productImages",
     "views/parts/search",
     "files/importVectors",
-    "shell/panels/write",
+    "shell/panels/following",
   ],
   "shell/panels/search": [
     "drawing/figures",
@@ -159,9 +159,9 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "shell/panels": [
     "shell/partition",
     "shell/panels/events",
-    "shell/panels/inspector",
+    "shell/panels/inspection",
     "shell/panels/settings",
-    "shell/panels/write",
+    "shell/panels/following",
     "shell/panels/search",
   ],
   "shell/share": [

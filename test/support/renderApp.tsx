@@ -15,7 +15,7 @@ import "../../src/view/ui/shell/panels/settings/SettingsPanel.tsx";
 import "../../src/view/ui/shell/panels/search/RanksAndOptions.tsx";
 import "../../src/view/ui/shell/panels/PanelMenu.tsx";
 import "../../src/view/ui/shell/panels/search/ResultPage.tsx";
-import "../../src/view/ui/shell/panels/write/WritePanel.tsx";
+import "../../src/view/ui/shell/panels/following/WritePanel.tsx";
 import "../../src/view/ui/views/cluster/stage/StageMenu.tsx";
 import "../../src/view/ui/views/cluster/stage/LegendPopup.tsx";
 import "../../src/view/ui/shell/notices/eventAnnouncements.ts";

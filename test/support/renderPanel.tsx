@@ -5,7 +5,7 @@ import "../../src/view/ui/shell/panels/settings/SettingsPanel.tsx";
 import "../../src/view/ui/shell/panels/search/RanksAndOptions.tsx";
 import "../../src/view/ui/shell/panels/PanelMenu.tsx";
 import "../../src/view/ui/shell/panels/search/ResultPage.tsx";
-import "../../src/view/ui/shell/panels/write/WritePanel.tsx";
+import "../../src/view/ui/shell/panels/following/WritePanel.tsx";
 import { SidePanel } from "../../src/view/ui/shell/panels/SidePanel.tsx";
 import { useSearchPolling } from "../../src/view/ui/shell/panels/search/useSearchPolling.ts";
 import { type RenderOptions, renderPart } from "./renderPart.tsx";

@@ -8,10 +8,10 @@ import { extractFrameState } from "../store/applyFrame.ts";
 import { hasLessonText } from "../store/lessons/lessonText.ts";
 import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import { type ConfigChangeNotice, queueConfigChange } from "./configQueue.ts";
+import { type ConfigChangeNotice, queueConfigChange } from "./config/configQueue.ts";
 import { notifyOnError } from "./notifyOnError.ts";
-import { getRateToRestore, REAL_TIME_NOTICE } from "./realTimePlayback.ts";
 import type { AppServices } from "./services.ts";
+import { getRateToRestore, REAL_TIME_NOTICE } from "./timeline/realTimePlayback.ts";
 import { tryCommand } from "./tryCommand.ts";
 
 type DispatchOptions = NonNullable<Parameters<typeof tryCommand>[2]> & {

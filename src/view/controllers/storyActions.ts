@@ -1,17 +1,17 @@
 /** Performs the actions behind the story panel's buttons. */
 
 import type { StoryAction } from "../narration/selectStory.ts";
-import { afterPreview } from "./closePreview.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { showDrill } from "./drillNavigation.ts";
+import { canShowViolation, showViolation } from "./guarantees/showViolation.ts";
+import { afterPreview } from "./lessons/closePreview.ts";
 import { notifyOnError } from "./notifyOnError.ts";
-import { replayFaultWithQuorum } from "./quorumReplay.ts";
-import { setReplicationMode } from "./replicationMode.ts";
+import { replayFaultWithQuorum } from "./replication/quorumReplay.ts";
+import { setReplicationMode } from "./replication/replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
-import { previewReplica, setQueryToWrite } from "./search.ts";
-import { seekTo, skipCountdown } from "./seek.ts";
+import { previewReplica, setQueryToWrite } from "./search/search.ts";
 import type { AppServices } from "./services.ts";
-import { canShowViolation, showViolation } from "./showViolation.ts";
+import { seekTo, skipCountdown } from "./timeline/seek.ts";
 
 async function perform(services: AppServices, action: StoryAction): Promise<void> {
   const { session, store } = services;
@@ -46,7 +46,7 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "showDiagram":
       return store.getState().showPicture(action.diagram);
     case "writeTwice":
-      return await (await import("./conflictDemo.ts")).writeTwice(services);
+      return await (await import("./leaderless/conflictDemo.ts")).writeTwice(services);
     case "showShard":
       return store.getState().showShard(action.shard);
     case "skip":

@@ -11,7 +11,7 @@ import { isPuzzleOpen } from "../store/lessons/puzzle.ts";
 import { replicaLimitError } from "../store/membership/membershipView.ts";
 import { type RoutedCommand, routeCommand } from "../store/shards/machineCommands.ts";
 import { startsNewBranch, type UndoableChange } from "../store/timeline/undoHistory.ts";
-import { afterPreview } from "./closePreview.ts";
+import { afterPreview } from "./lessons/closePreview.ts";
 import type { AppServices } from "./services.ts";
 
 interface DispatchOptions {

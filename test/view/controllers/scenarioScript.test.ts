@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../src/data/scenarios/loadBuiltIn.ts";
-import { builtInToLoadedScenario } from "../../../src/view/controllers/builtInScenario.ts";
+import { builtInToLoadedScenario } from "../../../src/view/controllers/lessons/builtInScenario.ts";
 import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { tryCommand } from "../../../src/view/controllers/tryCommand.ts";
 import { actionById } from "../../../src/view/ui/shared/actions/actions.ts";

@@ -5,7 +5,7 @@ import { replicaId } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun } from "../../../src/model/protocol/config/defaults.ts";
-import { withQuorumAtFault } from "../../../src/view/controllers/quorumReplay.ts";
+import { withQuorumAtFault } from "../../../src/view/controllers/replication/quorumReplay.ts";
 import { redoRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { type Story, selectStory } from "../../../src/view/narration/selectStory.ts";

@@ -9,11 +9,11 @@ import badImport from "../../../src/data/scenarios/prepared/bad-import.json" wit
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import { type Command, createKillCommand } from "../../../src/model/protocol/commands.ts";
 import type { ClusterConfig } from "../../../src/model/protocol/config/config.ts";
+import { startRushHour } from "../../../src/view/controllers/overload/rushHour.ts";
 import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
-import { setReplicationMode } from "../../../src/view/controllers/replicationMode.ts";
-import { startRushHour } from "../../../src/view/controllers/rushHour.ts";
-import { setQuery } from "../../../src/view/controllers/search.ts";
-import { createVectorQuery } from "../../../src/view/controllers/searchQueries.ts";
+import { setReplicationMode } from "../../../src/view/controllers/replication/replicationMode.ts";
+import { setQuery } from "../../../src/view/controllers/search/search.ts";
+import { createVectorQuery } from "../../../src/view/controllers/search/searchQueries.ts";
 import { performStoryAction } from "../../../src/view/controllers/storyActions.ts";
 import { currentLeader } from "../../../src/view/store/clusterSelectors.ts";
 import { caseCount } from "../../support/cases.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { clientId, replicaId, term } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
-import { setQuery } from "../../../src/view/controllers/search.ts";
+import { setQuery } from "../../../src/view/controllers/search/search.ts";
 import { createFrameApplier } from "../../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../../src/view/store/frameCollector.ts";
 import { MAX_RECENT_EVENTS } from "../../../src/view/store/runState.ts";

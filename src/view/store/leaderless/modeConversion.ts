@@ -1,5 +1,5 @@
 /**
- * Converts a run's inputs between leader-based and leaderless replication. `view/controllers/replicationMode.ts` opens
+ * Converts a run's inputs between leader-based and leaderless replication. `view/controllers/replication/replicationMode.ts` opens
  * the result.
  */
 import type { Micros } from "../../../base/units.ts";

@@ -1,6 +1,6 @@
 /**
  * Converts a run's inputs to or from a sharded cluster, or to different shard settings.
- * `view/controllers/shardSettings.ts` opens the result.
+ * `view/controllers/shards/shardSettings.ts` opens the result.
  */
 
 import { isClient, replicaIds } from "../../../base/ids.ts";

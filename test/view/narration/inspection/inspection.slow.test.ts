@@ -9,7 +9,7 @@ import { systemClock } from "../../../../src/host/realClock.ts";
 import { HostedSession } from "../../../../src/host/session.ts";
 import type { ChronicleMessage } from "../../../../src/model/protocol/events/chronicle.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
-import { createInspectionReader } from "../../../../src/view/controllers/inspectionReader.ts";
+import { createInspectionReader } from "../../../../src/view/controllers/inspection/inspectionReader.ts";
 import { chooseLabelled, sortByInterest } from "../../../../src/view/narration/inspection/messagePriority.ts";
 import {
   describeMessage,

@@ -10,8 +10,8 @@ import { compareSearch, type SearchableRun } from "../../../../src/host/searchCo
 import { InlineRun } from "../../../../src/model/cluster/inlineRun.ts";
 import { DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller/controller.ts";
 import { DEFAULT_SHARDS } from "../../../../src/model/protocol/shards/shards.ts";
-import { setQuery } from "../../../../src/view/controllers/search.ts";
-import { createTextQuery } from "../../../../src/view/controllers/searchQueries.ts";
+import { setQuery } from "../../../../src/view/controllers/search/search.ts";
+import { createTextQuery } from "../../../../src/view/controllers/search/searchQueries.ts";
 import { performStoryAction } from "../../../../src/view/controllers/storyActions.ts";
 import { controllerStories } from "../../../../src/view/narration/lazyStories.ts";
 import { narratePreview } from "../../../../src/view/narration/search/previewStories.ts";

@@ -8,7 +8,7 @@ import type { ClusterConfig } from "../../../../src/model/protocol/config/config
 import {
   buildClusterMembershipItems,
   buildReplicaMembershipItems,
-} from "../../../../src/view/controllers/membershipMenu.ts";
+} from "../../../../src/view/controllers/membership/membershipMenu.ts";
 import { selectStory } from "../../../../src/view/narration/selectStory.ts";
 import { createFrameApplier, extractFrameState } from "../../../../src/view/store/applyFrame.ts";
 import { configForNewRun, replicaLimitError } from "../../../../src/view/store/membership/membershipView.ts";

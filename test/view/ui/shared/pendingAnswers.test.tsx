@@ -4,7 +4,7 @@ import { act, render, renderHook, screen, waitFor } from "@testing-library/react
 import type { ReactNode } from "react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { setQuery, setTextQuery } from "../../../../src/view/controllers/search.ts";
+import { setQuery, setTextQuery } from "../../../../src/view/controllers/search/search.ts";
 import { AppContext } from "../../../../src/view/ui/shared/hooks/appContext.ts";
 import { useRunQuery } from "../../../../src/view/ui/shared/hooks/useRunQuery.ts";
 import ResultPage from "../../../../src/view/ui/shell/panels/search/ResultPage.tsx";

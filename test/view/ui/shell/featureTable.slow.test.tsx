@@ -16,7 +16,7 @@ import { healingTime } from "../../../../src/model/protocol/config/effectiveConf
 import { whyUnsupported } from "../../../../src/model/protocol/config/features.ts";
 import { FEATURES, type Feature } from "../../../../src/model/protocol/config/featureTable.ts";
 import { FAULTS } from "../../../../src/model/protocol/faults/faultTable.ts";
-import { setReplicationMode } from "../../../../src/view/controllers/replicationMode.ts";
+import { setReplicationMode } from "../../../../src/view/controllers/replication/replicationMode.ts";
 import { getUnavailableReason } from "../../../../src/view/ui/shared/actions/actionAvailability.ts";
 import { actionById } from "../../../../src/view/ui/shared/actions/actions.ts";
 import type { ActionId } from "../../../../src/view/ui/shared/actions/actionTypes.ts";

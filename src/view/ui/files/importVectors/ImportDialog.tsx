@@ -12,7 +12,7 @@ import { describeCutTexts, type EmbeddedFile } from "../../../../data/texts/text
 import { findTextEmbedder, type RequiredDataset } from "../../../../model/protocol/dataset.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRun } from "../../../controllers/runLifecycle.ts";
-import { setTextQuery, showSearch } from "../../../controllers/search.ts";
+import { setTextQuery, showSearch } from "../../../controllers/search/search.ts";
 import { formatCount } from "../../../store/format.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";
 import { createPatchedRun, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";

@@ -2,8 +2,8 @@
 
 import { NO_EMBEDDING_MODEL_MESSAGE } from "../../../../data/datasets/embedQuery.ts";
 import { type DatasetItem, findTextEmbedder, type ImportedDataset } from "../../../../model/protocol/dataset.ts";
-import { setQuery } from "../../../controllers/search.ts";
-import { createVectorQuery } from "../../../controllers/searchQueries.ts";
+import { setQuery } from "../../../controllers/search/search.ts";
+import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { FieldError } from "../../shared/controls/Field.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { RowFinder } from "./RowFinder.tsx";

@@ -1,12 +1,12 @@
 /** The stack of dialogs, views, panels and modes that can be dismissed. Escape and Back close the last one opened. */
 
-import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
 import { isWatchingDrillRun, showDrill } from "../../../controllers/drillNavigation.ts";
-import { closeInspector } from "../../../controllers/inspector.ts";
+import { closePartitionPanel } from "../../../controllers/faults/partitionForm.ts";
+import { returnToLive } from "../../../controllers/guarantees/showViolation.ts";
+import { closeInspector } from "../../../controllers/inspection/inspector.ts";
+import { resetWhatIfValues } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { closePartitionPanel } from "../../../controllers/partitionForm.ts";
 import { leaveLessons } from "../../../controllers/runLifecycle.ts";
-import { returnToLive } from "../../../controllers/showViolation.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { isPartitionPanelOpen, selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { selectInspected } from "../../../store/inspection/inspectorPanel.ts";

@@ -2,7 +2,7 @@
 
 import { createKillCommand } from "../../../../model/protocol/commands.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
-import { openPartitionForm } from "../../../controllers/partitionForm.ts";
+import { openPartitionForm } from "../../../controllers/faults/partitionForm.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";
 import { listPowerCommands, type PowerState } from "../../../store/faults/powerCommands.ts";
 import { pickMachineToKill } from "../../../store/shards/shardedSelectors.ts";
@@ -19,7 +19,7 @@ function createPowerAction(power: PowerState, description: string): ActionRecord
     isAllowed: (state) => hasRun(state) && listPowerCommands(state, power).length > 0,
     notAllowedReason: `Everything is already ${power}.`,
     perform: async (services) =>
-      (await import("../../../controllers/clusterPower.ts")).setClusterPower(services, power),
+      (await import("../../../controllers/faults/clusterPower.ts")).setClusterPower(services, power),
   };
 }
 
@@ -85,7 +85,7 @@ export const FAULT_ACTIONS = {
       synonyms: ["metastable", "goodput", "queues", "incident"],
     },
     isAllowed: hasConfig,
-    perform: async (services) => (await import("../../../controllers/rushHour.ts")).startRushHour(services),
+    perform: async (services) => (await import("../../../controllers/overload/rushHour.ts")).startRushHour(services),
   },
   badImport: {
     name: "Example run: A bad import (backups)",
@@ -95,6 +95,6 @@ export const FAULT_ACTIONS = {
       synonyms: ["point-in-time recovery", "PITR", "RPO"],
     },
     isAllowed: hasConfig,
-    perform: async (services) => (await import("../../../controllers/badImport.ts")).startBadImport(services),
+    perform: async (services) => (await import("../../../controllers/backups/badImport.ts")).startBadImport(services),
   },
 } satisfies ActionRecords;

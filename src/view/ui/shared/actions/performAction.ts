@@ -1,7 +1,7 @@
 /** Performs registered user actions, and formats their names and shortcuts. */
 
-import { afterPreview } from "../../../controllers/closePreview.ts";
 import { getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { afterPreview } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { closePageViews } from "../../../controllers/viewNavigation.ts";
 import { selectClusterKind } from "../../../store/clusterKind.ts";

@@ -1,14 +1,14 @@
 /** The actions that play, pause and seek. */
 
 import { getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { takeStep } from "../../../controllers/steps/steps.ts";
 import {
   seekToLatest,
   seekToNextKeyEvent,
   seekToPreviousKeyEvent,
   skipCountdown,
   stepBack,
-} from "../../../controllers/seek.ts";
-import { takeStep } from "../../../controllers/steps.ts";
+} from "../../../controllers/timeline/seek.ts";
 import { REAL_RATE, SLOW_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { findNextCountdown } from "../../../store/controller/countdowns.ts";
 import { getLessonPauseReason } from "../../../store/lessons/lessonProgress.ts";

@@ -3,8 +3,8 @@
 import { present } from "../../../../base/assert.ts";
 import { nameOf, type ReplicaId, replicaIds, slotOf } from "../../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../../model/protocol/config/config.ts";
-import { updateWhatIf } from "../../../controllers/closePreview.ts";
-import { openSearch } from "../../../controllers/search.ts";
+import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
+import { openSearch } from "../../../controllers/search/search.ts";
 import { getCompareBlockedReason } from "../../../store/lessons/lessonProgress.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../../store/lessons/whatIfState.ts";
 import { pickMachineToKill, summarizeMachines } from "../../../store/shards/shardedSelectors.ts";
@@ -178,7 +178,7 @@ export const VIEW_ACTIONS = {
     group: "Run",
     help: { description: "Stop or resume the background requests", synonyms: ["workload", "quiet", "silence"] },
     isAllowed: hasRun,
-    perform: async (services) => (await import("../../../controllers/otherTraffic.ts")).toggleTraffic(services),
+    perform: async (services) => (await import("../../../controllers/config/otherTraffic.ts")).toggleTraffic(services),
   },
   events: {
     name: "Events panel",

@@ -1,9 +1,9 @@
 /** The cluster form, filled in from the open run. */
 import { type ReactNode, useEffect, useState } from "react";
 import type { ShardedClusterSize } from "../../../../model/protocol/shards/shardingCapacity.ts";
+import { describeConfig, readOpenConfig } from "../../../controllers/config/openCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
-import { whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
+import { whyShardingIsLocked } from "../../../controllers/shards/shardSettings.ts";
 import { useCloseDialog, useServices, useView } from "../hooks/appContext.ts";
 import { ClusterFormDialog } from "./ClusterFormDialog.tsx";
 import { type OpenCluster, startCluster } from "./startCluster.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { DATABASES_WITHOUT_PRESET, PRESETS, type Preset, presetLabel } from "../../../../data/databases/presets.ts";
 import { hasLeader } from "../../../../model/protocol/config/clusterTraits.ts";
-import type { Failover } from "../../../controllers/failoverSettings.ts";
+import type { Failover } from "../../../controllers/controller/failoverSettings.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { Field } from "../controls/Field.tsx";

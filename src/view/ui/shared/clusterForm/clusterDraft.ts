@@ -7,7 +7,7 @@ import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import { presetOfSetup } from "../../../../drill/setupChanges.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
 import type { ReplicationMode } from "../../../../model/protocol/config/config.ts";
-import type { Failover } from "../../../controllers/failoverSettings.ts";
+import type { Failover } from "../../../controllers/controller/failoverSettings.ts";
 
 export const SIZE_FIELDS = ["shards", "replicas", "zones", "machines", "writeQuorum"] as const;
 export const TIMING_FIELDS = [

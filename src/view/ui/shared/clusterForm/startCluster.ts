@@ -4,7 +4,7 @@ import { plural } from "../../../../base/formatText.ts";
 import { SerialQueue } from "../../../../base/serialQueue.ts";
 import type { ClusterSetup } from "../../../../drill/drillTypes.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
-import { configForStage, describeConfig, readOpenConfig } from "../../../controllers/openCluster.ts";
+import { configForStage, describeConfig, readOpenConfig } from "../../../controllers/config/openCluster.ts";
 import { proposeNewRun, startRun } from "../../../controllers/runLifecycle.ts";
 import type { AppServices } from "../../../controllers/services.ts";
 import { createRunInputs, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";

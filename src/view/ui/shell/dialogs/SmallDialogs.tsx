@@ -5,7 +5,7 @@ import {
   buildResizeItem,
   type MembershipMenuItem,
   selectMembershipMenuState,
-} from "../../../controllers/membershipMenu.ts";
+} from "../../../controllers/membership/membershipMenu.ts";
 import { confirmNewRun, startRun } from "../../../controllers/runLifecycle.ts";
 import { formatReplicaCount } from "../../../narration/storyPhrases.ts";
 import { configForNewRun } from "../../../store/membership/membershipView.ts";

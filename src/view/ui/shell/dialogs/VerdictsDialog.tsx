@@ -2,7 +2,7 @@ import { Check, Minus, X } from "lucide-react";
 import { useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { GUARANTEE_TITLES, type Verdict } from "../../../../model/protocol/guarantees/verdict.ts";
-import { canShowViolation, showViolation } from "../../../controllers/showViolation.ts";
+import { canShowViolation, showViolation } from "../../../controllers/guarantees/showViolation.ts";
 import {
   describeGuarantee,
   describeStaleAnswers,

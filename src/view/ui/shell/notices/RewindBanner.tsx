@@ -2,7 +2,7 @@
 import { Undo2 } from "lucide-react";
 import { useEffect, useRef } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
-import { returnToLive } from "../../../controllers/showViolation.ts";
+import { returnToLive } from "../../../controllers/guarantees/showViolation.ts";
 import { describeGuarantee } from "../../../narration/guarantees/guaranteeText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -3,7 +3,7 @@
 import type { Frame } from "../../../../model/protocol/frame.ts";
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
-import { buildClusterMembershipItems } from "../../../controllers/membershipMenu.ts";
+import { buildClusterMembershipItems } from "../../../controllers/membership/membershipMenu.ts";
 import { showSearchPair } from "../../../controllers/viewNavigation.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import { canRemoveMachine } from "../../../narration/shards/rebalancePlan.ts";

@@ -1,8 +1,8 @@
 /** Palette items that start a new run: from a database, or with the other kind of failover. */
 import { DATABASES_WITHOUT_PRESET, PRESETS, presetLabel } from "../../../../data/databases/presets.ts";
 import { hasController } from "../../../../model/protocol/config/clusterTraits.ts";
-import { setFailover } from "../../../controllers/failoverSettings.ts";
-import { startPreset } from "../../../controllers/startPreset.ts";
+import { startPreset } from "../../../controllers/config/startPreset.ts";
+import { setFailover } from "../../../controllers/controller/failoverSettings.ts";
 import { selectUnsupportedReason } from "../../../store/featureSupport.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { getUnavailableReason } from "../../shared/actions/actionAvailability.ts";

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from "react";
-import { canShowPartitionPanel, closePartitionPanel } from "../../../controllers/partitionForm.ts";
+import { canShowPartitionPanel, closePartitionPanel } from "../../../controllers/faults/partitionForm.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { PartitionForm } from "../partition/PartitionForm.tsx";
 

@@ -13,9 +13,9 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./panels.css";
 
 const SearchPanel = lazyComponent("The search", () => import("./search/SearchPanel.tsx"));
-const WritePanel = lazyComponent("The write form", () => import("./write/WritePanel.tsx"));
+const WritePanel = lazyComponent("The write form", () => import("./following/WritePanel.tsx"));
 const PartitionPanel = lazyComponent("The partition form", () => import("./PartitionPanel.tsx"));
-const InspectorPanel = lazyComponent("The inspector", () => import("./inspector/InspectorPanel.tsx"));
+const InspectorPanel = lazyComponent("The inspector", () => import("./inspection/InspectorPanel.tsx"));
 const PanelMenu = lazyPopup("The list of panels", () => import("./PanelMenu.tsx"));
 
 const PANELS: Readonly<Record<PanelName, { readonly title: string; readonly Body: ComponentType }>> = {

@@ -11,10 +11,10 @@ import {
   type TotalEvents,
   totalEvents,
 } from "../../../../model/protocol/session.ts";
-import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../../controllers/drillNavigation.ts";
+import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { preemptRunChange, queueRunChange } from "../../../controllers/runChangeQueue.ts";
-import { updateSearch } from "../../../controllers/search.ts";
+import { updateSearch } from "../../../controllers/search/search.ts";
 import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import type { FrameSource } from "../../../store/frameSource.ts";

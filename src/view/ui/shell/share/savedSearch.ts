@@ -6,8 +6,14 @@ import { MAX_SAVED_QUERY_LENGTH, type SavedSearch } from "../../../../data/link/
 import { decodeVectorBase64, encodeVectorBase64 } from "../../../../data/scenarios/parsing/valueCodecs.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { INITIAL_HOLDINGS_CURSOR } from "../../../../model/protocol/replication/replicaContents.ts";
-import { setDefaultQuery, setQuery, setTextQuery, showSearch, updateSearch } from "../../../controllers/search.ts";
-import { createVectorQuery, selectDataset } from "../../../controllers/searchQueries.ts";
+import {
+  setDefaultQuery,
+  setQuery,
+  setTextQuery,
+  showSearch,
+  updateSearch,
+} from "../../../controllers/search/search.ts";
+import { createVectorQuery, selectDataset } from "../../../controllers/search/searchQueries.ts";
 import { selectLastingPanel } from "../../../store/faults/partitionPanel.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { isSearchOpen, selectMarkedResult } from "../../../store/search/searchPanel.ts";

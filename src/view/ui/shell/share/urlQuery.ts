@@ -7,7 +7,7 @@ import { errorMessage } from "../../../../base/formatText.ts";
 import { findSuggestedLecture, suggestedLectures } from "../../../../data/lessons/suggestedLectures.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
 import { firstPageRun as usualConfig } from "../../../../model/protocol/config/defaults.ts";
-import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
+import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { startLesson, startRun } from "../../../controllers/runLifecycle.ts";
 import { createRunInputs, INITIAL_PLAYHEAD_TIME } from "../../../store/runInputs.ts";
 import type { LoadedScenario, SavedRun } from "../../../store/uiState.ts";

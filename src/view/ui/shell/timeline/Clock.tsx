@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { ZERO } from "../../../../base/units.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { parseTimeInput, TIME_INPUT_HELP } from "../../../layout/timeline/parseTimeInput.ts";
 import { formatShortcut } from "../../shared/actions/performAction.ts";
 import { Tooltip } from "../../shared/controls/Tooltip.tsx";

@@ -2,7 +2,7 @@
 import { Menu } from "@base-ui/react/menu";
 import { after, seconds } from "../../../../base/units.ts";
 import { SEEKABLE_EVENTS } from "../../../../model/protocol/session.ts";
-import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../../controllers/seek.ts";
+import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../../controllers/timeline/seek.ts";
 import { selectHasController } from "../../../store/clusterKind.ts";
 import type { PopupProps } from "../../shared/controls/PopupButton.tsx";
 import { ActionItems, PopupMenu } from "../../shared/controls/PopupMenu.tsx";

@@ -1,6 +1,6 @@
 import { isImportedDataset } from "../../../../model/protocol/dataset.ts";
-import { openSearch } from "../../../controllers/search.ts";
-import { selectDataset } from "../../../controllers/searchQueries.ts";
+import { openSearch } from "../../../controllers/search/search.ts";
+import { selectDataset } from "../../../controllers/search/searchQueries.ts";
 import { isSearchOpen } from "../../../store/search/searchPanel.ts";
 import { TooltipButton } from "../../shared/controls/ActionButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

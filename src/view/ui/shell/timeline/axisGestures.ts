@@ -3,7 +3,7 @@
  * dragging elsewhere pans, and the wheel or a pinch zooms. Every gesture has a keyboard equivalent.
  */
 import { micros, seconds } from "../../../../base/units.ts";
-import { seekBy, seekTo } from "../../../controllers/seek.ts";
+import { seekBy, seekTo } from "../../../controllers/timeline/seek.ts";
 import { cursorStep, type TimeWindow, timeToX, xToTime } from "../../../layout/timeline/timeWindow.ts";
 import { actionById } from "../../shared/actions/actions.ts";
 import type { ActionId } from "../../shared/actions/actionTypes.ts";

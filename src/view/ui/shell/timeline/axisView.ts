@@ -5,7 +5,7 @@ import type { ReplicaId } from "../../../../base/ids.ts";
 import { ZERO } from "../../../../base/units.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../model/protocol/frame.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { buildLeaderIntervals, type LeaderInterval } from "../../../layout/timeline/leaderIntervals.ts";
 import { type AxisRows, LANES } from "../../../layout/timeline/timelineRows.ts";
 import { snapToPixels, type TimeWindow, timeToX } from "../../../layout/timeline/timeWindow.ts";

@@ -8,12 +8,12 @@ import { hasController, hasLeader } from "../../../../model/protocol/config/clus
 import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
-import { resetWhatIfValues } from "../../../controllers/closePreview.ts";
-import { type Failover, setFailover } from "../../../controllers/failoverSettings.ts";
+import { type Failover, setFailover } from "../../../controllers/controller/failoverSettings.ts";
+import { resetWhatIfValues } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
 import { restartWithConfig } from "../../../controllers/runLifecycle.ts";
-import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shardSettings.ts";
+import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../../controllers/shards/shardSettings.ts";
 import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { MODE_TITLES } from "../../../store/clusterKind.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";

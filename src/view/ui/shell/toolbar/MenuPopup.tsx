@@ -2,7 +2,10 @@
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { buildClusterMembershipItems, selectMembershipMenuState } from "../../../controllers/membershipMenu.ts";
+import {
+  buildClusterMembershipItems,
+  selectMembershipMenuState,
+} from "../../../controllers/membership/membershipMenu.ts";
 import { isAwaitingGuess } from "../../../store/lessons/lessonProgress.ts";
 import type { ThemeChoice } from "../../../store/uiState.ts";
 import { MenuItemLabel } from "../../shared/controls/MenuItemLabel.tsx";

@@ -1,6 +1,6 @@
 import { createContext } from "react";
 import type { ClusterConfig, ReplicationMode } from "../../../../model/protocol/config/config.ts";
-import { setReplicationMode } from "../../../controllers/replicationMode.ts";
+import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
 import { type SegmentedChoice, SegmentedControl } from "../../shared/controls/SegmentedControl.tsx";
 import { useServices } from "../../shared/hooks/appContext.ts";
 

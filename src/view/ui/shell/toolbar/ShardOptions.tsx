@@ -2,7 +2,7 @@
 
 import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shardSettings.ts";
+import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../../controllers/shards/shardSettings.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { formatDuration } from "../../../store/format.ts";
 import { FeatureFields } from "../../shared/controls/FeatureFields.tsx";

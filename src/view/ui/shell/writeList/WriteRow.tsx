@@ -2,7 +2,7 @@
 
 import { formatClock } from "../../../../base/formatTime.ts";
 import type { FailedWrite, ListedWrite, LostWrite, WriteMoment } from "../../../../model/protocol/writes/writeList.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { getShownShard } from "../../../store/shards/shardSelection.ts";
 import { selectEventsAtRisk } from "../../../store/timeline/timelineMarks.ts";
 import { classifyLosses } from "../../../store/writes/lostWrites.ts";

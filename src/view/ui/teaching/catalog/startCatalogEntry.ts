@@ -1,6 +1,6 @@
 import type { CatalogEntry } from "../../../../data/lessons/catalog.ts";
 import { loadBuiltInScenario } from "../../../../data/scenarios/loadBuiltIn.ts";
-import { builtInToLoadedScenario } from "../../../controllers/builtInScenario.ts";
+import { builtInToLoadedScenario } from "../../../controllers/lessons/builtInScenario.ts";
 import { startLesson } from "../../../controllers/runLifecycle.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";

@@ -2,7 +2,7 @@
 import { micros, seconds, ZERO } from "../../../../base/units.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { listRemedies, type OverloadCommand } from "../../../../model/protocol/overload/overload.ts";
-import { changeRetries } from "../../../controllers/changeRetries.ts";
+import { changeRetries } from "../../../controllers/overload/changeRetries.ts";
 
 const BACKOFF = seconds(2);
 const RETRY_BUDGET = 0.1;

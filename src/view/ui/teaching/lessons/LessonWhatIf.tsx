@@ -1,7 +1,7 @@
 /** Offers a question's what-if values once it has been answered. */
 import { useEffect } from "react";
 import { buildWhatIfInputs } from "../../../../data/scenarios/lessons/whatIfInputs.ts";
-import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
+import { startWhatIf } from "../../../controllers/lessons/whatIfPreviews.ts";
 import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";

@@ -3,7 +3,7 @@
  * precedence over the global shortcuts.
  */
 
-import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
 import { isLessonLoading } from "../../../store/lessons/lectureState.ts";
 import { getSceneQuestion, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { applyWhatIfKey } from "../../../store/lessons/whatIfState.ts";

@@ -16,12 +16,12 @@ import {
 } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { FileActions, GuessTrial } from "../../../../model/protocol/lessons/lessonScenes.ts";
 import { machineName } from "../../../../model/protocol/shards/shards.ts";
-import { afterPreview, resetWhatIfValues } from "../../../controllers/closePreview.ts";
-import { queueConfigChange } from "../../../controllers/configQueue.ts";
+import { queueConfigChange } from "../../../controllers/config/configQueue.ts";
 import { dispatchCommand, getLatestState } from "../../../controllers/dispatchCommand.ts";
+import { afterPreview, resetWhatIfValues } from "../../../controllers/lessons/closePreview.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { setReplicationMode } from "../../../controllers/replicationMode.ts";
-import { openResult } from "../../../controllers/search.ts";
+import { setReplicationMode } from "../../../controllers/replication/replicationMode.ts";
+import { openResult } from "../../../controllers/search/search.ts";
 import { REAL_RATE } from "../../../layout/timeline/playbackSpeeds.ts";
 import { MODE_DISPLAY_ORDER } from "../../../narration/replication/replicationModeText.ts";
 import { pickReplicaToKill } from "../../../store/clusterSelectors.ts";

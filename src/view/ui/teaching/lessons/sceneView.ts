@@ -5,7 +5,7 @@
 
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { type DiagramName, isDiagramName } from "../../../../model/protocol/lessons/diagrams.ts";
-import { resetSearch, setQuery } from "../../../controllers/search.ts";
+import { resetSearch, setQuery } from "../../../controllers/search/search.ts";
 import { listUserViews } from "../../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import {

@@ -7,7 +7,7 @@ import { useEffect } from "react";
 import type { ClientId } from "../../../../base/ids.ts";
 import type { Micros } from "../../../../base/units.ts";
 import type { Measure } from "../../../../model/protocol/lessons/lessonScenes.ts";
-import { resetSearch, setQuery, showSearch, updateSearch } from "../../../controllers/search.ts";
+import { resetSearch, setQuery, showSearch, updateSearch } from "../../../controllers/search/search.ts";
 import { isSceneOnMap, type LessonProgress, selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import { searchCommandToQuery } from "../../../store/lessons/lessonSearches.ts";
 import { hasLecturerMarkedResults } from "../../../store/lessons/staleMarks.ts";

@@ -1,7 +1,7 @@
 /** Builds the view model that both lecture windows display. */
 import { explainTemptingAnswer, formatSceneAnswer } from "../../../../data/scenarios/lessons/lessonAnswers.ts";
 import { formatWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
+import { describeWhatIfResult } from "../../../controllers/lessons/whatIfHeadline.ts";
 import { selectStory } from "../../../narration/selectStory.ts";
 import { selectShardedStory } from "../../../narration/shards/shardedStories.ts";
 import {

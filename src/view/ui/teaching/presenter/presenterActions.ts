@@ -1,7 +1,7 @@
 /** Handles presenter input from either lecture window. This code runs only in the projector window. */
 import { SerialQueue } from "../../../../base/serialQueue.ts";
-import { updateWhatIf } from "../../../controllers/closePreview.ts";
-import { takeStep } from "../../../controllers/steps.ts";
+import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
+import { takeStep } from "../../../controllers/steps/steps.ts";
 import {
   type PresenterAction,
   type PresenterButton,

@@ -7,7 +7,7 @@ import { puzzleNames } from "../../../../data/puzzles/puzzles.ts";
 import { isOverloadPuzzle } from "../../../../model/protocol/lessons/puzzle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { leaveLessons, startLesson } from "../../../controllers/runLifecycle.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { saveSolvedPuzzle } from "../../../storage/solvedPuzzles.ts";
 import { withViews } from "../../../store/openViews.ts";
 import { isLoadedPuzzle, type LoadedPuzzle } from "../../files/scenarios/loadedPuzzle.ts";

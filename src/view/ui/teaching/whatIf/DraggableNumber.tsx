@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { type PointerEvent, useRef } from "react";
 import { formatWhatIfValue } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
 import { setWhatIfValue } from "../../../store/lessons/whatIfState.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";

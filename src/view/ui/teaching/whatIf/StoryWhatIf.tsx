@@ -4,8 +4,8 @@
  */
 import { useEffect } from "react";
 import type { Micros } from "../../../../base/units.ts";
-import { createQuorumWhatIf } from "../../../controllers/quorumReplay.ts";
-import { startWhatIf } from "../../../controllers/whatIfPreviews.ts";
+import { startWhatIf } from "../../../controllers/lessons/whatIfPreviews.ts";
+import { createQuorumWhatIf } from "../../../controllers/replication/quorumReplay.ts";
 import { countLostWrites } from "../../../store/writes/lostWrites.ts";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";
 import { useRealRunView } from "./useRealRunView.ts";

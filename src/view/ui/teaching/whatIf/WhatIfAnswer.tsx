@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { describeWhatIfResult } from "../../../controllers/whatIfHeadline.ts";
+import { describeWhatIfResult } from "../../../controllers/lessons/whatIfHeadline.ts";
 import { selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { useView } from "../../shared/hooks/appContext.ts";
 import "./whatIf.css";

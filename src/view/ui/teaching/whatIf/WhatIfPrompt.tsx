@@ -1,6 +1,6 @@
 /** A what-if question with its draggable values. Once a value changes, the headline shows the answer. */
 import { splitWhatIfQuestion } from "../../../../data/scenarios/lessons/whatIfRuns.ts";
-import { updateWhatIf } from "../../../controllers/closePreview.ts";
+import { updateWhatIf } from "../../../controllers/lessons/closePreview.ts";
 import { answerWhatIf, resetWhatIf, selectActiveWhatIf } from "../../../store/lessons/whatIfState.ts";
 import { LinkButton } from "../../shared/controls/LinkButton.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -1,7 +1,7 @@
 /** The story beside the backup diagram: delete a category by mistake, and try to get it back. */
 import { clientId } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
-import { startBadImport } from "../../../controllers/badImport.ts";
+import { startBadImport } from "../../../controllers/backups/badImport.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { type BackupNarration, narrateBackups } from "../../../narration/backups/backupStories.ts";

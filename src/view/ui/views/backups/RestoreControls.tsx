@@ -2,8 +2,8 @@
 import { type ReactNode, useState } from "react";
 import { type Micros, NEVER } from "../../../../base/units.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups/backups.ts";
+import { restoreCluster } from "../../../controllers/backups/restoreCluster.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { restoreCluster } from "../../../controllers/restoreCluster.ts";
 import { describeCost } from "../../../narration/backups/restoreText.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../shared/hooks/appContext.ts";

@@ -9,9 +9,9 @@ import { formatClock } from "../../../../base/formatTime.ts";
 import type { RunConfig } from "../../../../model/protocol/config/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/config/effectiveConfig.ts";
 import type { Conflicts, ItemConflict } from "../../../../model/protocol/leaderless/conflict.ts";
-import { writeTwice } from "../../../controllers/conflictDemo.ts";
-import { setConflictRule, upgradeEmbeddingModel } from "../../../controllers/conflictRules.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { writeTwice } from "../../../controllers/leaderless/conflictDemo.ts";
+import { setConflictRule, upgradeEmbeddingModel } from "../../../controllers/leaderless/conflictRules.ts";
 import { shownName } from "../../../names/shownNames.ts";
 import {
   CONFLICT_RULE_ORDER,

@@ -1,9 +1,9 @@
 /** Stops a run from the drill at its wrong answer, and previews a search that shows it. A preview leaves the run unchanged. */
 
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { setQuery, showSearch } from "../../../controllers/search.ts";
-import { createSimilarItemsQuery } from "../../../controllers/searchQueries.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { setQuery, showSearch } from "../../../controllers/search/search.ts";
+import { createSimilarItemsQuery } from "../../../controllers/search/searchQueries.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import { selectDrillResult, selectShownWrongAnswer, type WrongAnswer } from "../../../store/drillResult.ts";
 import type { SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";

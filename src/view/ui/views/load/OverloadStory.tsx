@@ -1,8 +1,8 @@
 /** The story beside the load diagram: kill a replica, restart it, and try the cures. */
 import type { LoadHistory } from "../../../../model/protocol/overload/overload.ts";
-import { restartUnderHeavyLoad } from "../../../controllers/heavyLoad.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { startRushHour } from "../../../controllers/rushHour.ts";
+import { restartUnderHeavyLoad } from "../../../controllers/overload/heavyLoad.ts";
+import { startRushHour } from "../../../controllers/overload/rushHour.ts";
 import { narrateOverload, type OverloadNarration } from "../../../narration/overload/overloadStories.ts";
 import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../shared/controls/Button.tsx";

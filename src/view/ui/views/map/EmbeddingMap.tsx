@@ -4,7 +4,7 @@
  */
 
 import type { ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
-import { showSearch } from "../../../controllers/search.ts";
+import { showSearch } from "../../../controllers/search/search.ts";
 import { findDisagreeingReplicas } from "../../../store/search/searchPair.ts";
 import { Button } from "../../shared/controls/Button.tsx";
 import { useReplicaIds } from "../../shared/hooks/useReplicaIds.ts";

@@ -3,8 +3,8 @@
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { setQuery } from "../../../controllers/search.ts";
-import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../controllers/searchQueries.ts";
+import { setQuery } from "../../../controllers/search/search.ts";
+import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../controllers/search/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../store/uiState.ts";
 import { IconButton } from "../../shared/controls/IconButton.tsx";
 import { useView } from "../../shared/hooks/appContext.ts";

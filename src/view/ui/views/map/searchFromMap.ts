@@ -1,5 +1,5 @@
 /** Searches that start on the map: from an item, or from a point between items. */
-import { setQuery } from "../../../controllers/search.ts";
+import { setQuery } from "../../../controllers/search/search.ts";
 import type { Point } from "../../../layout/geometry.ts";
 import { formatList } from "../../../store/format.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";

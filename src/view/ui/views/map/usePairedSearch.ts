@@ -5,8 +5,8 @@ import { useCallback, useEffect, useMemo } from "react";
 import { present } from "../../../../base/assert.ts";
 import type { PairedSearch, ReplicaPair } from "../../../../model/protocol/search/searchComparison.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { setQuery } from "../../../controllers/search.ts";
-import { createVectorQuery } from "../../../controllers/searchQueries.ts";
+import { setQuery } from "../../../controllers/search/search.ts";
+import { createVectorQuery } from "../../../controllers/search/searchQueries.ts";
 import { selectLessonProgress } from "../../../store/lessons/lessonProgress.ts";
 import {
   countVisibleSearches,

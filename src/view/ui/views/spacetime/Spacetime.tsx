@@ -11,7 +11,7 @@ import type {
   WhyQuestion,
 } from "../../../../model/protocol/events/chronicle.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { seekTo } from "../../../controllers/seek.ts";
+import { seekTo } from "../../../controllers/timeline/seek.ts";
 import type { RunSegment } from "../../../layout/events/spacetime.ts";
 import type { DiagramHit } from "../../../layout/events/spacetimeLayout.ts";
 import type { NarrationContext } from "../../../narration/events/eventText.ts";

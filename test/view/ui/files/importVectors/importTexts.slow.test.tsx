@@ -9,7 +9,7 @@ import {
 import type { EmbeddingService } from "../../../../../src/data/texts/embeddingService.ts";
 import { lexicalEmbedder, type TextEmbedder } from "../../../../../src/data/texts/textEmbedder.ts";
 import { embedTextFile } from "../../../../../src/data/texts/textFile.ts";
-import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search.ts";
+import { setQuery, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";
 import { NO_TRAFFIC } from "../../../../../src/view/store/traffic.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../../../../src/data/datasets/loadedDatasets.ts";
 import type { ImportedDataset } from "../../../../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
-import { openResult } from "../../../../../src/view/controllers/search.ts";
+import { openResult } from "../../../../../src/view/controllers/search/search.ts";
 import { PollingPanel } from "../../../../support/renderPanel.tsx";
 import { anUnwrittenItem } from "../../../../support/writePanel.ts";
 import "../../../../../src/view/ui/files/importVectors/ImportDialog.tsx";

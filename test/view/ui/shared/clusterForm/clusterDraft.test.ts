@@ -6,7 +6,7 @@ import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../../../src/drill/setupOfConfig.ts";
 import { FIRST_SEED, firstPageRun } from "../../../../../src/model/protocol/config/defaults.ts";
-import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
+import { describeConfig } from "../../../../../src/view/controllers/config/openCluster.ts";
 import {
   type ClusterDraft,
   draftOfSetup,

@@ -8,7 +8,7 @@ import { checkSetup, configOfSetup } from "../../../../../src/drill/clusterSetup
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import { setupOfConfig } from "../../../../../src/drill/setupOfConfig.ts";
 import type { RunConfig } from "../../../../../src/model/protocol/config/config.ts";
-import { describeConfig } from "../../../../../src/view/controllers/openCluster.ts";
+import { describeConfig } from "../../../../../src/view/controllers/config/openCluster.ts";
 import { createPatchedRun, createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { convertToSharded, convertToUnsharded } from "../../../../../src/view/store/shards/shardConversion.ts";
 import {

@@ -6,7 +6,7 @@ import { configOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../../../src/drill/drillTypes.ts";
 import { hasSameSettings } from "../../../../../src/drill/setupOfConfig.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import { readOpenConfig, readOpenSetup } from "../../../../../src/view/controllers/openCluster.ts";
+import { readOpenConfig, readOpenSetup } from "../../../../../src/view/controllers/config/openCluster.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";
 import { type ClusterDraft, draftOfSetup } from "../../../../../src/view/ui/shared/clusterForm/clusterDraft.ts";

@@ -3,7 +3,7 @@
 import { act, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds, ZERO } from "../../../../../src/base/units.ts";
-import { openSearch } from "../../../../../src/view/controllers/search.ts";
+import { openSearch } from "../../../../../src/view/controllers/search/search.ts";
 import { createLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import { toEmbedUrl, toFullPageUrl } from "../../../../../src/view/ui/shared/browser/embedUrl.ts";
 import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";

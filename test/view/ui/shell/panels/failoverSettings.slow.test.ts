@@ -17,11 +17,11 @@ import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts
 import { timingWarnings } from "../../../../../src/model/protocol/config/timeouts.ts";
 import { DEFAULT_CONTROLLER } from "../../../../../src/model/protocol/controller/controller.ts";
 import type { RunInputs } from "../../../../../src/model/protocol/session.ts";
-import { setControllerOptions, setFailover } from "../../../../../src/view/controllers/failoverSettings.ts";
-import { setReplicationMode } from "../../../../../src/view/controllers/replicationMode.ts";
+import { startPreset } from "../../../../../src/view/controllers/config/startPreset.ts";
+import { setControllerOptions, setFailover } from "../../../../../src/view/controllers/controller/failoverSettings.ts";
+import { setReplicationMode } from "../../../../../src/view/controllers/replication/replicationMode.ts";
 import { startRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { toggleSharding } from "../../../../../src/view/controllers/shardSettings.ts";
-import { startPreset } from "../../../../../src/view/controllers/startPreset.ts";
+import { toggleSharding } from "../../../../../src/view/controllers/shards/shardSettings.ts";
 import { addController } from "../../../../../src/view/store/controller/failoverConversion.ts";
 import { convertRunToMode } from "../../../../../src/view/store/leaderless/modeConversion.ts";
 import { createRunInputs } from "../../../../../src/view/store/runInputs.ts";

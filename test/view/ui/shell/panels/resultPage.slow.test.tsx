@@ -15,7 +15,7 @@ import {
   setQuery,
   setTextQuery,
   updateSearch,
-} from "../../../../../src/view/controllers/search.ts";
+} from "../../../../../src/view/controllers/search/search.ts";
 import { tryCommand } from "../../../../../src/view/controllers/tryCommand.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";

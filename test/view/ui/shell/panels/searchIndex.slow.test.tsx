@@ -8,7 +8,7 @@ import type { SearchIndexConfig } from "../../../../../src/model/protocol/config
 import type { Frame } from "../../../../../src/model/protocol/frame.ts";
 import type { DivergentQuery, IndexReport, SearchPath } from "../../../../../src/model/protocol/search/indexReports.ts";
 import type { SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { setQuery } from "../../../../../src/view/controllers/search.ts";
+import { setQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { StageCards } from "../../../../../src/view/ui/shell/notices/StageCards.tsx";
 import { reportInterval } from "../../../../../src/view/ui/shell/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../../../support/frameBuilders.ts";

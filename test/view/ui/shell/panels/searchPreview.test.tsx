@@ -8,8 +8,8 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { loadWordTable } from "../../../../../src/data/wordVectors/wordTable.ts";
 import type { Item } from "../../../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { openResult, setQuery } from "../../../../../src/view/controllers/search.ts";
-import { createTextQuery } from "../../../../../src/view/controllers/searchQueries.ts";
+import { openResult, setQuery } from "../../../../../src/view/controllers/search/search.ts";
+import { createTextQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";
 import {

@@ -13,7 +13,7 @@ import {
 } from "../../../../../src/model/protocol/replication/replicaContents.ts";
 import type { ReplicaFrame } from "../../../../../src/model/protocol/replication/replicaFrame.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../../../src/model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../../src/view/controllers/search.ts";
+import { openResult } from "../../../../../src/view/controllers/search/search.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { chooseView } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";

@@ -5,7 +5,7 @@ import { expect, it, vi } from "vitest";
 import { present } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
-import { sendSearch, setTextQuery, showSearch } from "../../../../../src/view/controllers/search.ts";
+import { sendSearch, setTextQuery, showSearch } from "../../../../../src/view/controllers/search/search.ts";
 import { formatProductValue } from "../../../../../src/view/narration/search/productNotes.ts";
 import { formatSimilarity } from "../../../../../src/view/narration/search/similarityText.ts";
 import { AppContext } from "../../../../../src/view/ui/shared/hooks/appContext.ts";

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { logIndex, term } from "../../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../../src/base/units.ts";
 import type { Receipt } from "../../../../../src/model/protocol/requests/receipt.ts";
-import { closePartitionPanel, openPartitionForm } from "../../../../../src/view/controllers/partitionForm.ts";
+import { closePartitionPanel, openPartitionForm } from "../../../../../src/view/controllers/faults/partitionForm.ts";
 import { aConfig, c1, c2, healthyTrio, r1, r2, r3 } from "../../../../support/frames.ts";
 import { leaderlessTrouble } from "../../../../support/leaderlessFrames.ts";
 import { renderPanel } from "../../../../support/renderPanel.tsx";

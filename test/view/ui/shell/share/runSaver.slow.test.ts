@@ -6,7 +6,7 @@ import { seconds } from "../../../../../src/base/units.ts";
 import { loadBuiltInScenario } from "../../../../../src/data/scenarios/loadBuiltIn.ts";
 import { MODEL_VERSION } from "../../../../../src/model/protocol/config/config.ts";
 import { defaultRun } from "../../../../../src/model/protocol/config/defaults.ts";
-import { builtInToLoadedScenario } from "../../../../../src/view/controllers/builtInScenario.ts";
+import { builtInToLoadedScenario } from "../../../../../src/view/controllers/lessons/builtInScenario.ts";
 import { leaveLessons, startLesson } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { openRunContent, pauseAndCaptureRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import {

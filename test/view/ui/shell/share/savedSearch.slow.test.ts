@@ -12,9 +12,9 @@ import {
   setQuery,
   setTextQuery,
   showSearch,
-} from "../../../../../src/view/controllers/search.ts";
-import { createSimilarItemsQuery } from "../../../../../src/view/controllers/searchQueries.ts";
-import { toggleSharding } from "../../../../../src/view/controllers/shardSettings.ts";
+} from "../../../../../src/view/controllers/search/search.ts";
+import { createSimilarItemsQuery } from "../../../../../src/view/controllers/search/searchQueries.ts";
+import { toggleSharding } from "../../../../../src/view/controllers/shards/shardSettings.ts";
 import { showOnMap } from "../../../../../src/view/controllers/viewNavigation.ts";
 import { selectMarkedResult } from "../../../../../src/view/store/search/searchPanel.ts";
 import { EMPTY_QUERY } from "../../../../../src/view/store/uiState.ts";

@@ -3,7 +3,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import type { QueryRun } from "../../../../../src/model/protocol/session.ts";
-import { openSearch, setTextQuery } from "../../../../../src/view/controllers/search.ts";
+import { openSearch, setTextQuery } from "../../../../../src/view/controllers/search/search.ts";
 import { selectLessonProgress } from "../../../../../src/view/store/lessons/lessonProgress.ts";
 import "../../../../../src/view/ui/teaching/lessons/LessonPlayer.tsx";
 import { goToNextLessonStep } from "../../../../../src/view/ui/teaching/lessons/lessonPlayback.ts";

@@ -8,7 +8,7 @@ import { contentFromLink } from "../../../../../src/data/link/sharing.ts";
 import { findPuzzleFile, puzzleNames } from "../../../../../src/data/puzzles/puzzles.ts";
 import { createKillCommand } from "../../../../../src/model/protocol/commands.ts";
 import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
-import { setReplicationMode } from "../../../../../src/view/controllers/replicationMode.ts";
+import { setReplicationMode } from "../../../../../src/view/controllers/replication/replicationMode.ts";
 import { endScript } from "../../../../../src/view/controllers/runLifecycle.ts";
 import { parseScenarioRun } from "../../../../../src/view/ui/files/scenarios/scenarioFiles.ts";
 import { openFile } from "../../../../../src/view/ui/shell/share/openFile.ts";

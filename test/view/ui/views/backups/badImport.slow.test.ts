@@ -4,9 +4,9 @@ import { present } from "../../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import type { RestorePoint } from "../../../../../src/model/protocol/backups/backups.ts";
-import { startBadImport } from "../../../../../src/view/controllers/badImport.ts";
+import { startBadImport } from "../../../../../src/view/controllers/backups/badImport.ts";
+import { restoreCluster } from "../../../../../src/view/controllers/backups/restoreCluster.ts";
 import { dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
-import { restoreCluster } from "../../../../../src/view/controllers/restoreCluster.ts";
 import { narrateBackups } from "../../../../../src/view/narration/backups/backupStories.ts";
 import { describeStrip, formatMoment } from "../../../../../src/view/narration/backups/restoreText.ts";
 import {

@@ -8,7 +8,7 @@ import { scenarioOfSetup } from "../../../../../src/drill/clusterSetup.ts";
 import { listCellTasks } from "../../../../../src/drill/drillPlan.ts";
 import type { ClusterSetup, TrialSearches } from "../../../../../src/drill/drillTypes.ts";
 import { showDrill } from "../../../../../src/view/controllers/drillNavigation.ts";
-import { seekTo } from "../../../../../src/view/controllers/seek.ts";
+import { seekTo } from "../../../../../src/view/controllers/timeline/seek.ts";
 import { withDrillResult } from "../../../../../src/view/narration/drillStory.ts";
 import { selectDrillResult } from "../../../../../src/view/store/drillResult.ts";
 import { markResults } from "../../../../../src/view/store/search/markedResults.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { replicaId } from "../../../../../src/base/ids.ts";
 import { seconds } from "../../../../../src/base/units.ts";
 import { roundTripsExactly } from "../../../../../src/data/link/runDocument.ts";
-import { restartUnderHeavyLoad } from "../../../../../src/view/controllers/heavyLoad.ts";
+import { restartUnderHeavyLoad } from "../../../../../src/view/controllers/overload/heavyLoad.ts";
 import { narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { captureOpenRun } from "../../../../../src/view/ui/shell/share/runContent.ts";
 import { compileInputs } from "../../../../support/compileInputs.ts";

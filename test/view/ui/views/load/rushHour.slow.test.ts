@@ -8,9 +8,9 @@ import { parseRunDocument, serializeRunDocument } from "../../../../../src/data/
 import rushHour from "../../../../../src/data/scenarios/prepared/rush-hour.json" with { type: "json" };
 import { createKillCommand } from "../../../../../src/model/protocol/commands.ts";
 import { changeConfig, dispatchCommand } from "../../../../../src/view/controllers/dispatchCommand.ts";
+import { startRushHour } from "../../../../../src/view/controllers/overload/rushHour.ts";
 import { openPreparedRun } from "../../../../../src/view/controllers/preparedRun.ts";
 import { redoRun, startDefaultRun, undoRun } from "../../../../../src/view/controllers/runLifecycle.ts";
-import { startRushHour } from "../../../../../src/view/controllers/rushHour.ts";
 import { describeClientLimit, narrateOverload } from "../../../../../src/view/narration/overload/overloadStories.ts";
 import { openView } from "../../../../../src/view/ui/shared/actions/mainViewActions.ts";
 import { captureOpenRun, openRunContent } from "../../../../../src/view/ui/shell/share/runContent.ts";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { clientIds } from "../../../../../base/ids.ts";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectSearchingClient } from "../../../../store/search/searchPanel.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";

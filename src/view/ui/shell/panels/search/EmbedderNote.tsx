@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { tokenize, weighWords } from "../../../../../data/embeddings/lexicalEmbedder.ts";
 import { EMBEDDERS } from "../../../../../data/texts/textEmbedder.ts";
 import { findTextEmbedder, isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { buildSearchTable } from "../../../../store/search/searchTable.ts";
 import type { ViewState } from "../../../../store/viewStore.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";

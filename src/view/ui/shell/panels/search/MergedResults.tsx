@@ -5,8 +5,8 @@ import { initialItemPayload, itemNames } from "../../../../../data/datasets/item
 import { compareVersions, type Item } from "../../../../../model/protocol/item.ts";
 import type { MergedItems } from "../../../../../model/protocol/shards/shardSearch.ts";
 import { type MergedAnswer, shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { openResult } from "../../../../controllers/search.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { openResult } from "../../../../controllers/search/search.ts";
+import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { formatProductValue } from "../../../../narration/search/productNotes.ts";
 import { describeMissingResult, describeWrongResult } from "../../../../narration/shards/shardedSearchText.ts";
 import { areResultMarksHidden } from "../../../../store/search/searchPanel.ts";

@@ -6,7 +6,7 @@
 import type { WhyQuestion } from "../../../../../model/protocol/events/chronicle.ts";
 import type { ClusterEvent } from "../../../../../model/protocol/events/events.ts";
 import type { SearchComparison } from "../../../../../model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../controllers/search.ts";
+import { openResult } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import {

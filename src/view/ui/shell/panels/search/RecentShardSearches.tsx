@@ -3,7 +3,7 @@
 import { capitalize } from "../../../../../base/formatText.ts";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeMergedAnswerQuality } from "../../../../narration/shards/shardedSearchText.ts";
 import { formatClientName } from "../../../../narration/storyPhrases.ts";

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { initialItemPayload } from "../../../../../data/datasets/itemNames.ts";
 import type { ItemPayload } from "../../../../../model/protocol/item.ts";
-import { selectDataset } from "../../../../controllers/searchQueries.ts";
+import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { formatTextBody } from "../../../../narration/search/importedText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";

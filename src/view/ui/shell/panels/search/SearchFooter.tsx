@@ -1,7 +1,7 @@
 /** The bottom of the search panel, which opens the options and sends the query as a real request. */
 
 import type { ReactNode } from "react";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { selectSearchingClient, selectSearchPage } from "../../../../store/search/searchPanel.ts";

@@ -3,8 +3,8 @@
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search.ts";
-import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../../controllers/searchQueries.ts";
+import { sendSearch, setQuery, setTextQuery, showSearch } from "../../../../controllers/search/search.ts";
+import { getExampleQueries, isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import {
   areResultMarksHidden,
   areResultsWithheld,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId } from "react";
 import type { ReplicaId } from "../../../../../base/ids.ts";
-import { openResult, updateSearch } from "../../../../controllers/search.ts";
+import { openResult, updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import type { PreviewContext } from "../../../../narration/search/previewStories.ts";
 import { formatProductValue, getProductNote } from "../../../../narration/search/productNotes.ts";

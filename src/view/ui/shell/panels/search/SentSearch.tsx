@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { UserSearch, UserSearchHit } from "../../../../../model/protocol/requests/receipt.ts";
-import { openResult } from "../../../../controllers/search.ts";
+import { openResult } from "../../../../controllers/search/search.ts";
 import {
   describeSearchOutcome,
   describeSearchQuality,

@@ -1,6 +1,6 @@
 /** The ways to leave a sent search, or to shorten the wait for its answer. */
 import type { ReactNode } from "react";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { useAction } from "../../../shared/controls/ActionButton.tsx";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";

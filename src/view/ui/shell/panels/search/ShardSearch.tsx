@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { formatClock } from "../../../../../base/formatTime.ts";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { describeNprobe } from "../../../../narration/events/commandText.ts";
 import { describeShardReplies } from "../../../../narration/search/searchSourceText.ts";

@@ -4,7 +4,7 @@ import { formatClock } from "../../../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import type { ResultVectors } from "../../../../../model/protocol/search/resultVectors.ts";
 import { shardName } from "../../../../../model/protocol/shards/shards.ts";
-import { showSearch, updateSearch } from "../../../../controllers/search.ts";
+import { showSearch, updateSearch } from "../../../../controllers/search/search.ts";
 import type { AnswerVerdict } from "../../../../narration/search/searchSourceText.ts";
 import { formatSimilarity } from "../../../../narration/search/similarityText.ts";
 import { isShardOverview } from "../../../../store/shards/shardSelection.ts";

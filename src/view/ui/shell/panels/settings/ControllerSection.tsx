@@ -3,7 +3,7 @@ import { type FormEvent, useEffect, useRef, useState } from "react";
 import { deepEqual } from "../../../../../base/equality.ts";
 import type { ClusterConfig, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { ControllerConfig } from "../../../../../model/protocol/controller/controller.ts";
-import { setControllerOptions } from "../../../../controllers/failoverSettings.ts";
+import { setControllerOptions } from "../../../../controllers/controller/failoverSettings.ts";
 import { findPlacement, listPlacements, moveController } from "../../../../store/controller/controllerPlacements.ts";
 import { formatDuration } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

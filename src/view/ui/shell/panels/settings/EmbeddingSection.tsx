@@ -7,7 +7,7 @@ import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { findTextEmbedder } from "../../../../../model/protocol/dataset.ts";
 import type { EmbeddingFrame } from "../../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { replayWithLexicalEmbeddings } from "../../../../controllers/lexicalReplay.ts";
+import { replayWithLexicalEmbeddings } from "../../../../controllers/search/lexicalReplay.ts";
 import { formatList } from "../../../../store/format.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";

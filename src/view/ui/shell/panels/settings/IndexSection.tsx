@@ -10,8 +10,8 @@ import type {
   ReplicaIndexReport,
 } from "../../../../../model/protocol/search/indexReports.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { openSearch, setQuery, showSearch } from "../../../../controllers/search.ts";
-import { createVectorQuery } from "../../../../controllers/searchQueries.ts";
+import { openSearch, setQuery, showSearch } from "../../../../controllers/search/search.ts";
+import { createVectorQuery } from "../../../../controllers/search/searchQueries.ts";
 import { shownName } from "../../../../names/shownNames.ts";
 import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
 import { Button } from "../../../shared/controls/Button.tsx";

@@ -3,7 +3,7 @@
 import { useEffect, useState } from "react";
 import type { LinkQuality, RunConfig } from "../../../../../model/protocol/config/config.ts";
 import type { LatencyModel } from "../../../../../model/protocol/network/latency.ts";
-import { queueConfigChange } from "../../../../controllers/configQueue.ts";
+import { queueConfigChange } from "../../../../controllers/config/configQueue.ts";
 import { distanceBetween } from "../../../../store/network/linkDistance.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { Field } from "../../../shared/controls/Field.tsx";

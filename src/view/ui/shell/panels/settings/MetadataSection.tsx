@@ -7,7 +7,7 @@ import { hasLeader } from "../../../../../model/protocol/config/clusterTraits.ts
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
 import { inSeconds, LIMITS } from "../../../../../model/protocol/config/limits.ts";
 import { DEFAULT_METADATA, type MetadataConfig } from "../../../../../model/protocol/leaderless/metadata.ts";
-import { setMetadataOptions } from "../../../../controllers/failoverSettings.ts";
+import { setMetadataOptions } from "../../../../controllers/controller/failoverSettings.ts";
 import { Button } from "../../../shared/controls/Button.tsx";
 import { NumberField } from "../../../shared/controls/NumberField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";

@@ -1,7 +1,7 @@
 /** A field for a numeric setting, which is applied as the user types. */
 import type { Command } from "../../../../../model/protocol/commands.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { queueConfigChange } from "../../../../controllers/configQueue.ts";
+import { queueConfigChange } from "../../../../controllers/config/configQueue.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { NumberField } from "../../../shared/controls/NumberField.tsx";

@@ -2,8 +2,8 @@
 
 import { plural } from "../../../../../base/formatText.ts";
 import type { RunConfig } from "../../../../../model/protocol/config/config.ts";
-import { changeRetries } from "../../../../controllers/changeRetries.ts";
 import { changeConfig, dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
+import { changeRetries } from "../../../../controllers/overload/changeRetries.ts";
 import { formatDuration } from "../../../../store/format.ts";
 import { SelectField } from "../../../shared/controls/SelectField.tsx";
 import { SwitchField } from "../../../shared/controls/SwitchField.tsx";

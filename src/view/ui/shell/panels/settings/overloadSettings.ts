@@ -1,7 +1,7 @@
 /** Defines the numeric fields for retries and queues. */
 import { millis, toMillis, ZERO } from "../../../../../base/units.ts";
 import { inMillis, LIMITS } from "../../../../../model/protocol/config/limits.ts";
-import { changeRetries } from "../../../../controllers/changeRetries.ts";
+import { changeRetries } from "../../../../controllers/overload/changeRetries.ts";
 import type { NumberSetting } from "./numberSettings.ts";
 
 export const INITIAL_RETRY_BUDGET = 0.1;

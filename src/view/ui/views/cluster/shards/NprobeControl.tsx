@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { probeResults } from "../../../../../model/protocol/shards/shards.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { toggleShardingStrategy } from "../../../../controllers/shardSettings.ts";
+import { toggleShardingStrategy } from "../../../../controllers/shards/shardSettings.ts";
 import { describeProbeTradeoff } from "../../../../narration/shards/shardedSearchText.ts";
 import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
 import { SegmentedControl } from "../../../shared/controls/SegmentedControl.tsx";

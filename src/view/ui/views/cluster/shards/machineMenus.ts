@@ -4,7 +4,7 @@ import { type Command, createKillCommand } from "../../../../../model/protocol/c
 import { listOwnMembers } from "../../../../../model/protocol/controller/controllerMembers.ts";
 import type { ShardedClusterFrame } from "../../../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../../../model/protocol/shards/shards.ts";
-import { createRollingRestart } from "../../../../controllers/membershipMenu.ts";
+import { createRollingRestart } from "../../../../controllers/membership/membershipMenu.ts";
 import { performStoryAction } from "../../../../controllers/storyActions.ts";
 import { describeControllerFault } from "../../../../store/controller/controllerStatusText.ts";
 import { getCompareBlockedReason } from "../../../../store/lessons/lessonProgress.ts";

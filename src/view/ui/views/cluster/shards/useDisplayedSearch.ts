@@ -2,7 +2,7 @@
 
 import { useEffect } from "react";
 import type { MergedAnswer } from "../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../controllers/search.ts";
+import { updateSearch } from "../../../../controllers/search/search.ts";
 import { selectShownWrongAnswer } from "../../../../store/drillResult.ts";
 import { isLessonOpen, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
 import { isSearchOpen } from "../../../../store/search/searchPanel.ts";

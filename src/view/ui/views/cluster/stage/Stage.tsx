@@ -3,7 +3,7 @@
  * updates replicas, links and messages on every frame.
  */
 
-import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
+import { resetWhatIfValues } from "../../../../controllers/lessons/closePreview.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { hasLessonText } from "../../../../store/lessons/lessonText.ts";
 import { isPreviewShown } from "../../../../store/search/searchPanel.ts";

@@ -9,9 +9,9 @@ import {
   qualityBetween,
 } from "../../../../../model/protocol/config/config.ts";
 import type { Frame } from "../../../../../model/protocol/frame.ts";
-import { readChosenItem } from "../../../../controllers/itemRequests.ts";
-import { previewClient } from "../../../../controllers/search.ts";
-import { createTextQuery, getExampleQueries } from "../../../../controllers/searchQueries.ts";
+import { readChosenItem } from "../../../../controllers/following/itemRequests.ts";
+import { previewClient } from "../../../../controllers/search/search.ts";
+import { createTextQuery, getExampleQueries } from "../../../../controllers/search/searchQueries.ts";
 import type { AppServices } from "../../../../controllers/services.ts";
 import { withScaledLatency } from "../../../../layout/network/linkState.ts";
 import { shownName } from "../../../../names/shownNames.ts";

@@ -5,7 +5,7 @@ import { type Micros, micros, millis, seconds } from "../../../../../base/units.
 import type { Command, NextMessage } from "../../../../../model/protocol/commands.ts";
 import type { Frame, MessageFrame } from "../../../../../model/protocol/frame.ts";
 import { dispatchTogether } from "../../../../controllers/dispatchTogether.ts";
-import { openInspector } from "../../../../controllers/inspector.ts";
+import { openInspector } from "../../../../controllers/inspection/inspector.ts";
 import { notifyOnError } from "../../../../controllers/notifyOnError.ts";
 import { tryCommand } from "../../../../controllers/tryCommand.ts";
 import { isInFlight } from "../../../../layout/network/messagePositions.ts";

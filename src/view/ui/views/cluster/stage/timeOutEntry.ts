@@ -1,7 +1,7 @@
 /** "Time out now", for a replica's menu, its inspector and the command palette. */
 
 import { dispatchCommand, getLatestState } from "../../../../controllers/dispatchCommand.ts";
-import { takeStep } from "../../../../controllers/steps.ts";
+import { takeStep } from "../../../../controllers/steps/steps.ts";
 import { selectUnsupportedReason } from "../../../../store/featureSupport.ts";
 import { isVotingMember } from "../../../../store/membership/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../../../../store/viewStore.ts";

@@ -2,7 +2,7 @@
 import type { ReplicaId } from "../../../../../base/ids.ts";
 import { datasetForWorkload } from "../../../../../data/datasets/dataset.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { sendItemRequest } from "../../../../controllers/itemRequests.ts";
+import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
 import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
 import type { AppServices } from "../../../shared/hooks/appContext.ts";
 

@@ -1,7 +1,7 @@
 /** A member's glyph in the compact cluster. Pressing it opens the member's menu. */
 import { type MouseEvent, memo, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from "react";
 import { type Address, isReplica } from "../../../../../base/ids.ts";
-import { resetWhatIfValues } from "../../../../controllers/closePreview.ts";
+import { resetWhatIfValues } from "../../../../controllers/lessons/closePreview.ts";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useServices } from "../../../shared/hooks/appContext.ts";
 import { offerPressToLesson } from "../../cluster/stage/lessonPress.ts";

@@ -3,8 +3,8 @@
 import { Search } from "lucide-react";
 import { type FormEvent, type Ref, useEffect, useImperativeHandle, useRef } from "react";
 import { isImportedDataset } from "../../../../../model/protocol/dataset.ts";
-import { setQuery, setTextQuery } from "../../../../controllers/search.ts";
-import { isSearchedByItem, selectDataset } from "../../../../controllers/searchQueries.ts";
+import { setQuery, setTextQuery } from "../../../../controllers/search/search.ts";
+import { isSearchedByItem, selectDataset } from "../../../../controllers/search/searchQueries.ts";
 import { FieldError } from "../../../shared/controls/Field.tsx";
 import { lazyComponent } from "../../../shared/controls/lazyComponent.tsx";
 import { useSearchFocus } from "../../../shared/controls/useSearchFocus.ts";

@@ -1,7 +1,7 @@
 /** Search-as-you-type for the search field. */
 
 import { useEffect, useState } from "react";
-import { setTextQuery, updateSearch } from "../../../../controllers/search.ts";
+import { setTextQuery, updateSearch } from "../../../../controllers/search/search.ts";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 const DEBOUNCE_MS = 300;

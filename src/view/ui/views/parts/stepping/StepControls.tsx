@@ -2,7 +2,7 @@
 import { type ReactNode, useRef, useState } from "react";
 import { NEXT_STEP_HORIZON } from "../../../../../model/protocol/steps/steps.ts";
 import { dispatchCommand } from "../../../../controllers/dispatchCommand.ts";
-import { type StepSubject, takeStep } from "../../../../controllers/steps.ts";
+import { type StepSubject, takeStep } from "../../../../controllers/steps/steps.ts";
 import { hasNoNextStep, selectItemSuggestion } from "../../../../narration/following/itemStory.ts";
 import { selectSupports } from "../../../../store/featureSupport.ts";
 import { formatDuration } from "../../../../store/format.ts";

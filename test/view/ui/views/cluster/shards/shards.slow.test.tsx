@@ -12,7 +12,7 @@ import {
   INITIAL_HOLDINGS_CURSOR,
 } from "../../../../../../src/model/protocol/replication/replicaContents.ts";
 import { shardName } from "../../../../../../src/model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../../../src/view/controllers/search.ts";
+import { updateSearch } from "../../../../../../src/view/controllers/search/search.ts";
 import { isLectureId } from "../../../../../../src/view/store/lessons/lectureState.ts";
 import { replayEarlyInput } from "../../../../../../src/view/ui/shared/actions/keyboard.ts";
 import { recordEarlyInput, takeEarlyInput } from "../../../../../../src/view/ui/shared/startup/earlyInput.ts";

@@ -4,7 +4,7 @@ import { act, screen, within } from "@testing-library/react";
 import { beforeEach, expect, it } from "vitest";
 import { seconds } from "../../../../../../src/base/units.ts";
 import type { SearchComparison } from "../../../../../../src/model/protocol/search/searchComparison.ts";
-import { updateSearch } from "../../../../../../src/view/controllers/search.ts";
+import { updateSearch } from "../../../../../../src/view/controllers/search/search.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../../../support/frames.ts";
 import { mockDesktopViewport } from "../../../../../support/mockViewport.ts";
 import { renderApp } from "../../../../../support/renderApp.tsx";

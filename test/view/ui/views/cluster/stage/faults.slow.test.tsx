@@ -6,7 +6,7 @@ import type { UserCommand } from "../../../../../../src/model/protocol/commands.
 import { HEALTHY } from "../../../../../../src/model/protocol/replication/step.ts";
 import { findPartitionPanel } from "../../../../../support/partitionPanel.ts";
 import "../../../../../../src/view/ui/shell/dialogs/Dialogs.tsx";
-import "../../../../../../src/view/ui/shell/panels/inspector/InspectorPanel.tsx";
+import "../../../../../../src/view/ui/shell/panels/inspection/InspectorPanel.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../../../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../../../../support/frames.ts";
 import { chooseMenuItem } from "../../../../../support/menus.ts";

@@ -3,12 +3,12 @@
 import type { ReactNode } from "react";
 import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
-import { openResult } from "../../../../../controllers/search.ts";
-import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { openResult } from "../../../../../controllers/search/search.ts";
+import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
 import { RowFinder } from "../../../../files/importVectors/RowFinder.tsx";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";
 import { useServices, useView } from "../../../../shared/hooks/appContext.ts";
-import { findImportedItem } from "../../write/importedItems.ts";
+import { findImportedItem } from "../../following/importedItems.ts";
 import type { ProductList } from "./useProducts.ts";
 
 export function ProductChooser({ list, product }: { readonly list: ProductList; readonly product: Item }): ReactNode {

@@ -5,7 +5,7 @@ import { type Address, isClient, isReplica } from "../../../../../../base/ids.ts
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../../../model/protocol/session.ts";
 import { shardName } from "../../../../../../model/protocol/shards/shards.ts";
-import { updateSearch } from "../../../../../controllers/search.ts";
+import { updateSearch } from "../../../../../controllers/search/search.ts";
 import { shownName } from "../../../../../names/shownNames.ts";
 import { describeMissingPrice, getProductStatus } from "../../../../../store/search/recommendations.ts";
 import { SelectField } from "../../../../shared/controls/SelectField.tsx";

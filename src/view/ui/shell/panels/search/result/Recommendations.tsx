@@ -4,7 +4,7 @@ import { Check, CircleDashed, Hourglass, TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Item } from "../../../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../../../model/protocol/search/searchComparison.ts";
-import { openResult } from "../../../../../controllers/search.ts";
+import { openResult } from "../../../../../controllers/search/search.ts";
 import {
   buildRecommendations,
   explainRecommendations,

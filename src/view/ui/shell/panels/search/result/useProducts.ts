@@ -3,10 +3,10 @@
 import { useMemo } from "react";
 import { isImportedDataset } from "../../../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../../../model/protocol/item.ts";
-import { selectDataset } from "../../../../../controllers/searchQueries.ts";
+import { selectDataset } from "../../../../../controllers/search/searchQueries.ts";
 import { useView } from "../../../../shared/hooks/appContext.ts";
-import { importedItemOrFirst } from "../../write/importedItems.ts";
-import { type ItemList, useItems } from "../../write/useItems.ts";
+import { importedItemOrFirst } from "../../following/importedItems.ts";
+import { type ItemList, useItems } from "../../following/useItems.ts";
 
 /** Limit of products in the list. Others can be found by searching. */
 const MAX_LISTED_PRODUCTS = 2_000;

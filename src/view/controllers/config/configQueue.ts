@@ -1,0 +1,73 @@
+/**
+ * Applies setting changes one at a time to the latest configuration. The store's configuration lags behind, so two
+ * quick changes based on it would overwrite each other.
+ */
+import { deepEqual } from "../../../base/equality.ts";
+import type { Command } from "../../../model/protocol/commands.ts";
+import type { RunConfig } from "../../../model/protocol/config/config.ts";
+import { withCurrentMembers } from "../../store/membership/membershipView.ts";
+import { notifyOnError } from "../notifyOnError.ts";
+import type { AppServices } from "../services.ts";
+import { tryCommand } from "../tryCommand.ts";
+
+/** The first frame after a command may have been requested before it, so only the second is sure to show its effect. */
+const FRAMES_TO_WAIT = 2;
+
+const pendingChanges = new WeakMap<AppServices, Promise<unknown>>();
+
+/** Resolves once a frame shows the effect of a command that changed `config`. */
+function waitUntilShown(config: RunConfig, { frames }: AppServices): Promise<void> {
+  return new Promise((resolve) => {
+    let left = FRAMES_TO_WAIT;
+    const before = frames.latest;
+    const stop = frames.subscribe((frame) => {
+      // Frames from before, and frames interpolated between two others, do not count.
+      if (frame === before || frame !== frames.latest) return;
+      left -= 1;
+      if (left > 0 && deepEqual(withCurrentMembers(frame).config, config)) return;
+      stop();
+      resolve();
+    });
+  });
+}
+
+/** Returns the text of the notice after `command`, which was made from `config`; undefined for no notice. */
+export type ConfigChangeNotice = (command: Command, config: RunConfig) => string | undefined;
+
+/**
+ * Sends the command that `change` returns once all earlier changes are done. Resolves to an error message on failure.
+ */
+export async function queueConfigChange(
+  services: AppServices,
+  change: (config: RunConfig) => Command | string | undefined,
+  told: ConfigChangeNotice = () => undefined,
+): Promise<string | undefined> {
+  const { frames, store } = services;
+  const newest = () => (frames.own === undefined ? store.getState() : withCurrentMembers(frames.own)).config;
+  const shown = newest();
+  const refused = shown && change(shown);
+  // A wrong value is reported without waiting for a frame.
+  if (typeof refused === "string") return refused;
+  const before = pendingChanges.get(services) ?? Promise.resolve();
+  const made = before.then(async () => {
+    const config = newest();
+    if (config === undefined) return { problem: undefined, isSeen: undefined };
+    const command = change(config);
+    if (command === undefined || typeof command === "string") return { problem: command, isSeen: undefined };
+    const says = told(command, config);
+    const outcome = await notifyOnError(services, () =>
+      tryCommand(services, command, says === undefined ? {} : { says }),
+    );
+    const problem = outcome?.taken === false ? outcome.problem.message : undefined;
+    return { problem, isSeen: outcome?.taken === true ? waitUntilShown(config, services) : undefined };
+  });
+  // The next change waits until a frame shows this one; the caller does not have to wait.
+  pendingChanges.set(
+    services,
+    made.then(
+      ({ isSeen }) => isSeen,
+      () => undefined,
+    ),
+  );
+  return (await made).problem;
+}

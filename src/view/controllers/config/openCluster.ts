@@ -1,0 +1,69 @@
+/** Converts between the open run's settings and a cluster description. */
+import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
+import { earlier, micros, NEVER } from "../../../base/units.ts";
+import { findMatchingPreset } from "../../../data/scenarios/databases/presetConfig.ts";
+import { checkSetup, configOfSetup } from "../../../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../drill/drillTypes.ts";
+import { configAt, setupOfConfig } from "../../../drill/setupOfConfig.ts";
+import { memberCount, type RunConfig } from "../../../model/protocol/config/config.ts";
+import { convertConfig } from "../../../model/protocol/config/convertClusterType.ts";
+import type { ControllerConfig } from "../../../model/protocol/controller/controller.ts";
+import { fitController } from "../../store/controller/fitController.ts";
+import { configForNewRun } from "../../store/membership/membershipView.ts";
+import { createPatchedRun, restrictNetwork } from "../../store/runInputs.ts";
+import { afterPreview } from "../lessons/closePreview.ts";
+import type { AppServices } from "../services.ts";
+
+/** The settings at the playhead, for a new run. */
+export function readOpenConfig(services: AppServices): Promise<RunConfig> {
+  return afterPreview(services, async () => {
+    const { inputs, at } = await services.session.inputs();
+    const state = services.store.getState();
+    const initial = configForNewRun(state);
+    // A sharded run's frames describe one shard, with its own seed and its share of the workload.
+    if (inputs.config.shards !== undefined || initial === undefined || state.config === undefined)
+      return configAt(inputs, at);
+    // Membership changes may have changed these three since the start.
+    const { replicaCount, writeQuorum, readQuorum } = state.config.cluster;
+    const { config } = createPatchedRun(initial, { replicaCount });
+    const { quorumsAmong: _, ...cluster } = config.cluster;
+    return { ...config, cluster: { ...cluster, writeQuorum, readQuorum } };
+  });
+}
+
+function repairController(controller: ControllerConfig): ControllerConfig {
+  const { pingInterval, failoverAfter, lease = NEVER } = controller;
+  const shortest = earlier(failoverAfter, lease);
+  return { ...controller, pingInterval: pingInterval < shortest ? pingInterval : micros(shortest / 2) };
+}
+
+/** A saved run may have leftover or contradictory settings, which the model tolerates but a scenario must not have. */
+function repairConfig(saved: RunConfig): RunConfig {
+  const config = fitController(convertConfig(saved.cluster.mode, saved, []));
+  const { controller } = config.cluster;
+  const { overrides, ...network } = restrictNetwork(config.network, memberCount(config));
+  const canReach = (one: Address, other: Address): boolean =>
+    one !== CONTROLLER || (controller !== undefined && !isClient(other));
+  return {
+    ...config,
+    cluster: { ...config.cluster, ...(controller && { controller: repairController(controller) }) },
+    network: { ...network, overrides: overrides.filter(({ from, to }) => canReach(from, to) && canReach(to, from)) },
+  };
+}
+
+/** A valid setup with the settings of `config`. It names the preset that matches, if any. */
+export function describeConfig(config: RunConfig): ClusterSetup {
+  const checked = checkSetup(setupOfConfig(repairConfig(config), findMatchingPreset(config)?.name));
+  if (checked.ok) return checked.value;
+  throw new Error(`This run’s settings do not describe a valid cluster. ${checked.problem}`);
+}
+
+export async function readOpenSetup(services: AppServices): Promise<ClusterSetup> {
+  return describeConfig(await readOpenConfig(services));
+}
+
+/** The configuration of `setup`, with the seed and the dataset of the open run. */
+export function configForStage(setup: ClusterSetup, open: RunConfig): RunConfig {
+  const config = configOfSetup(setup, open.seed);
+  return { ...config, workload: { ...config.workload, dataset: open.workload.dataset } };
+}

@@ -1,0 +1,55 @@
+/** Asks for the inspector's data, and finds out what became of a message that is no longer in flight. */
+import { after, earlier, type Micros, micros, millis } from "../../../base/units.ts";
+import type { ChronicleMessage } from "../../../model/protocol/events/chronicle.ts";
+import type {
+  Inspection,
+  InspectionTarget,
+  MessageContents,
+  MessageFate,
+  MessageIdentity,
+} from "../../../model/protocol/inspection/inspection.ts";
+import type { ClusterSession } from "../../../model/protocol/session.ts";
+
+/** Most messages arrive within one span. */
+const SEARCH_SPAN = millis(250);
+const MAX_EVENTS_PER_SPAN = 5_000;
+
+async function traceMessage(
+  session: ClusterSession,
+  { flight, from, to, sentAt }: MessageIdentity,
+  now: Micros,
+): Promise<ChronicleMessage | undefined> {
+  for (let start = sentAt; ; ) {
+    const end = earlier(after(start, SEARCH_SPAN), micros(now + 1));
+    const chronicle = await session.ask("chronicle", { from: start, to: end, limit: MAX_EVENTS_PER_SPAN });
+    const found = chronicle.messages.find(
+      (one) => one.id === flight && one.from === from && one.to === to && one.sentAt === sentAt,
+    );
+    const isOpen = found !== undefined && found.lost === undefined && found.arrivedIn === undefined;
+    if (!isOpen || chronicle.to >= now || chronicle.to <= start) return found;
+    start = chronicle.to;
+  }
+}
+
+function findFate(traced: ChronicleMessage | undefined, now: Micros): MessageFate {
+  if (traced === undefined) return { kind: "absent" };
+  const { lost, arrivesAt } = traced;
+  return lost ? { kind: lost.at > now ? "doomed" : "lost", at: lost.at } : { kind: "arrived", at: arrivesAt };
+}
+
+/** The reader remembers the message, so it serves only one branch of one run. */
+export function createInspectionReader(target: InspectionTarget): (session: ClusterSession) => Promise<Inspection> {
+  let known: MessageContents | undefined;
+  let trace: { readonly found: ChronicleMessage | undefined } | undefined;
+  return async (session) => {
+    let inspection = await session.ask("inspect", target, known);
+    known = inspection.message;
+    if (target.kind === "replica" || inspection.fate !== undefined) return inspection;
+    trace ??= { found: await traceMessage(session, target, inspection.at) };
+    if (known === undefined && trace.found !== undefined) {
+      known = { summary: trace.found.content };
+      inspection = await session.ask("inspect", target, known);
+    }
+    return { ...inspection, fate: inspection.fate ?? findFate(trace.found, inspection.at) };
+  };
+}

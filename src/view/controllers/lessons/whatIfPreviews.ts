@@ -1,0 +1,156 @@
+/**
+ * Precomputes a preview run for each combination of what-if values in the background, and shows the one that the user
+ * selects.
+ */
+
+import { earlier, type Micros } from "../../../base/units.ts";
+import { initialCombination, listCombinations } from "../../../data/scenarios/lessons/whatIfCombinations.ts";
+import { measuringScenes } from "../../../data/scenarios/lessons/whatIfRuns.ts";
+import type { ChronicleSpan } from "../../../model/protocol/events/chronicle.ts";
+import { isDiagramName } from "../../../model/protocol/lessons/diagrams.ts";
+import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../../model/protocol/lessons/lessonScenes.ts";
+import type { RunInputs } from "../../../model/protocol/session.ts";
+import { MAX_SEQUENCE_EVENTS } from "../../layout/events/messageSequence.ts";
+import { selectScenePair } from "../../store/lessons/lessonProgress.ts";
+import {
+  getSelectedOutcome,
+  previewKey,
+  selectActiveWhatIf,
+  type WhatIfChoice,
+  type WhatIfState,
+} from "../../store/lessons/whatIfState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { isStandaloneView } from "../../store/views.ts";
+import { notifyOnError } from "../notifyOnError.ts";
+import type { AppServices } from "../services.ts";
+import { resetWhatIfValues, updateWhatIf } from "./closePreview.ts";
+
+/** A what-if question about the open run, and how to compute its answers. */
+export interface WhatIfOffer {
+  readonly drag: WhatIfQuestion;
+  /** The values that the question names at first. Defaults to the open run's values. */
+  readonly suggested?: WhatIfChoice;
+  /** Results are measured between `from` and `until`. If `until` is an event, the search for it stops at `end`. */
+  readonly from: Micros;
+  readonly until: SceneTime;
+  readonly end: Micros;
+  /** The run with the values of `choice`, made from the inputs of the open run. */
+  readonly inputsOf: (open: RunInputs, choice: WhatIfChoice) => RunInputs;
+}
+
+let offers = 0;
+
+/** Picks the next combination to compute: the previous selection, then the current one, then its nearest neighbours. */
+function pickNextChoice(dragging: WhatIfState): WhatIfChoice | undefined {
+  const { drag, chosen, start, before = start, outcomes } = dragging;
+  const distance = (choice: WhatIfChoice) =>
+    choice.reduce((sum, place, at) => sum + Math.abs(place - (chosen[at] ?? 0)), 0);
+  const nearest = listCombinations(drag.numbers).toSorted((one, other) => distance(one) - distance(other));
+  return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(dragging, choice)] === undefined);
+}
+
+/**
+ * Returns the time range of the message diagram. A question may pause the run during a scripted write, in which case
+ * the range starts at that write.
+ */
+function spanFor({ commands, config }: RunInputs, from: Micros, to: Micros): ChronicleSpan {
+  const last = commands.findLast(({ at, command }) => command.kind === "write" && at <= to)?.at ?? from;
+  return { from: config.workload.writesPerSecond === 0 ? earlier(from, last) : from, to, limit: MAX_SEQUENCE_EVENTS };
+}
+
+async function computeRuns(
+  services: AppServices,
+  offer: WhatIfOffer,
+  id: number,
+  abortSignal: AbortSignal,
+): Promise<void> {
+  const { session, store, planMany } = services;
+  const { inputs: open } = await session.inputs();
+  const scenes = measuringScenes(offer.drag, offer.from, offer.until);
+  const next = () => {
+    const { dragging } = store.getState();
+    return dragging?.id === id ? pickNextChoice(dragging) : undefined;
+  };
+  const work = async (plan: PlanScenes) => {
+    for (let choice = next(); choice !== undefined; choice = next()) {
+      const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(open, choice)];
+      // A run whose outcome never comes is shown at its end, without results.
+      const { at = offer.end, provided: values = [] } = (await plan(inputs, scenes, offer.end)).at(-1) ?? {};
+      const span = offer.drag.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
+      await session.preparePreview(key, inputs, at, span);
+      if (abortSignal.aborted) return;
+      const outcome = { at, values, span };
+      updateWhatIf(services, (dragging) => ({ ...dragging, outcomes: { ...dragging.outcomes, [key]: outcome } }));
+    }
+  };
+  try {
+    if (!abortSignal.aborted) await planMany(open.config.workload.dataset, work, abortSignal);
+  } catch (error) {
+    if (abortSignal.aborted) return;
+    // Remove the controls, because their results will never arrive.
+    store.setState({ dragging: undefined });
+    throw error;
+  }
+}
+
+/** True while a dialog or view is open that can show only the real run, not a preview. */
+function blocksPreview(state: ViewState): boolean {
+  const { dialog, picture, sharded } = state;
+  const comparesReplicas = picture === "map" && selectScenePair(state) !== undefined;
+  return (
+    (dialog !== undefined && dialog.kind !== "writes") ||
+    (isStandaloneView(picture) && !isDiagramName(picture) && !comparesReplicas && sharded === undefined)
+  );
+}
+
+/** Enables the what-if controls of `offer`. Returns a function that removes them. */
+export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => void {
+  const { session, store } = services;
+  const { drag, suggested } = offer;
+  const start = initialCombination(drag.numbers);
+  let id = 0;
+  let computing: AbortController | undefined;
+  const begin = (dragging: Omit<WhatIfState, "id" | "outcomes">) => {
+    computing?.abort();
+    computing = new AbortController();
+    const { signal } = computing;
+    offers += 1;
+    id = offers;
+    store.setState({ dragging: { ...dragging, id, outcomes: {} } });
+    void notifyOnError(services, () => computeRuns(services, offer, id, signal));
+  };
+  begin({ drag, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
+  let shown: string | undefined;
+  const show = async (key: string | undefined) => {
+    shown = key;
+    const isKept = await session.showPreview(key);
+    const { dragging } = store.getState();
+    // The session discards its previews whenever a run is opened, for example by undo.
+    if (!isKept && shown === key && dragging?.id === id) begin(dragging);
+  };
+  const stop = store.subscribe((_, before) => {
+    // An earlier listener may have changed the state again.
+    const state = store.getState();
+    const { dragging, preview, why } = state;
+    // The session closed the preview because the user seeked in or changed the real run.
+    if (preview === undefined && before.preview !== undefined && shown !== undefined) {
+      shown = undefined;
+      return resetWhatIfValues(services);
+    }
+    if (selectActiveWhatIf(state) !== undefined && blocksPreview(state)) {
+      return blocksPreview(before) && state.dialog === undefined
+        ? state.showPicture("stage")
+        : resetWhatIfValues(services);
+    }
+    // A "Why?" explanation refers to an event of the run in which it was opened.
+    if (preview !== before.preview && why !== undefined) state.askWhy(undefined);
+    const isComputed = getSelectedOutcome(dragging) !== undefined;
+    const wanted = dragging?.before && (isComputed ? previewKey(dragging, dragging.chosen) : shown);
+    if (wanted !== shown) void notifyOnError(services, () => show(wanted));
+  });
+  return () => {
+    computing?.abort();
+    if (store.getState().dragging?.id === id) store.setState({ dragging: undefined });
+    stop();
+  };
+}

@@ -1,0 +1,193 @@
+/** Builds the menu items for membership changes. Each item explains the impact of its change. */
+
+import { type ReplicaId, replicaId } from "../../../base/ids.ts";
+import type { Command } from "../../../model/protocol/commands.ts";
+import { hasController } from "../../../model/protocol/config/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config/config.ts";
+import { restartTimeOf } from "../../../model/protocol/config/effectiveConfig.ts";
+import { meetsQuorum, quorumRulesAmong } from "../../../model/protocol/replication/quorumRules.ts";
+import {
+  describeMembershipImpact,
+  describeRestartImpact,
+  type VoterChange,
+} from "../../narration/membership/membershipImpact.ts";
+import {
+  createCancelButton,
+  createForceClusterButton,
+  createMembershipButton,
+  createRealTimeButton,
+  createRemoveButton,
+  createReplaceButton,
+} from "../../narration/storyButtons.ts";
+import type { StoryButton } from "../../narration/storyTypes.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
+import { formatNames } from "../../store/format.ts";
+import { describeRequestGoal } from "../../store/membership/membershipText.ts";
+import {
+  filterVoters,
+  isVotingMember,
+  listReplicaIds,
+  replicaLimitError,
+} from "../../store/membership/membershipView.ts";
+import type { ReplicaSummary, ViewState } from "../../store/viewStore.ts";
+import { dispatchCommand } from "../dispatchCommand.ts";
+import { notifyOnError } from "../notifyOnError.ts";
+import type { AppServices } from "../services.ts";
+
+/** An item in a menu or dialog. `note` describes the impact of the change. */
+export interface MembershipMenuItem {
+  readonly id: string;
+  readonly name: string;
+  readonly note: string | undefined;
+  readonly perform: (services: AppServices) => Promise<void>;
+}
+
+export type MembershipMenuState = Pick<ViewState, "config" | "controller" | "cuts" | "group" | "replicas" | "sharded">;
+
+/** Selects only the state that the menu needs, to avoid unnecessary renders. */
+export function selectMembershipMenuState({
+  config,
+  controller,
+  cuts,
+  group,
+  replicas,
+  sharded,
+}: ViewState): MembershipMenuState {
+  return { config, controller, cuts, group, replicas, sharded };
+}
+
+/** Turns a story button into a menu item. Unlike the button, the item does not resume a paused run. */
+function createItem(id: string, { label, action }: StoryButton, note?: string): MembershipMenuItem {
+  return {
+    id,
+    name: label,
+    note,
+    perform: async (services) => {
+      if (action.kind === "give")
+        await notifyOnError(services, () =>
+          dispatchCommand(services, action.commands[0], { ...action, more: action.commands.slice(1) }),
+        );
+    },
+  };
+}
+
+/** Creates an item that changes the voters. Its note gives the impact, or says that the replica limit is reached. */
+function createChangeItem(
+  facts: MembershipMenuState,
+  id: string,
+  step: StoryButton,
+  change: VoterChange,
+): MembershipMenuItem {
+  const { config, replicas } = facts;
+  const crowded = step.action.kind === "give" ? replicaLimitError(replicas, step.action.commands[0]) : undefined;
+  return createItem(id, step, crowded ?? (config && describeMembershipImpact(config.cluster, facts, change)));
+}
+
+/**
+ * Items that replace or remove a replica, cancel its pending membership request, or force it to form a cluster alone.
+ */
+export function buildReplicaMembershipItems(
+  replica: ReplicaSummary,
+  facts: MembershipMenuState,
+): readonly MembershipMenuItem[] {
+  const { config, group, replicas } = facts;
+  if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
+  const { replicaId: id, alive, role } = replica;
+  const voters = filterVoters(replicas);
+  const rules = quorumRulesAmong(config.cluster, listReplicaIds(voters));
+  const canElect = meetsQuorum(rules.electionQuorum(), listReplicaIds(voters.filter((one) => one.alive)));
+  const forcing =
+    alive && isVotingMember(replica) && !canElect && selectSupports(facts, "forceNewCluster")
+      ? [
+          createItem(
+            "alone",
+            { ...createForceClusterButton(id), label: "Force one-replica cluster" },
+            "Writes held only by other replicas will be lost.",
+          ),
+        ]
+      : [];
+  const order = group?.orders.find((one) => one.kind === "members" && [...one.joining, ...one.leaving].includes(id));
+  if (order !== undefined) {
+    const isFinal = order.kind === "members" && order.leaving.includes(id) && !isVotingMember(replica);
+    return isFinal
+      ? []
+      : [
+          ...forcing,
+          createItem(
+            "callOff",
+            { ...createCancelButton(order.number), label: "Cancel change" },
+            `Cancels the request to ${describeRequestGoal(order)}.`,
+          ),
+        ];
+  }
+  if (!isVotingMember(replica)) return [];
+  const replace = createChangeItem(facts, "replace", createReplaceButton(id), { joining: 1, leaving: [id] });
+  const changes = group?.orders.filter((one) => one.kind === "members") ?? [];
+  const planned = [...voters.map((one) => one.replicaId), ...changes.flatMap(({ joining }) => joining)];
+  const isLast = planned.every((other) => other === id || changes.some(({ leaving }) => leaving.includes(other)));
+  if (isLast) return [replace];
+  const remove = createChangeItem(facts, "remove", createRemoveButton(id), { joining: 0, leaving: [id] });
+  // With a controller, a leaving leader always transfers its leadership first.
+  if (!alive || role !== "leader" || hasController(config.cluster)) return [...forcing, replace, remove];
+  const handing = createMembershipButton("Transfer leadership and remove", {
+    kind: "removeReplica",
+    replicaId: id,
+    handOver: true,
+  });
+  return [
+    ...forcing,
+    replace,
+    createItem("handOverRemove", handing, remove.note),
+    { ...remove, note: `${remove.note} Writes stop during an election.` },
+  ];
+}
+
+/** A rolling restart with every safeguard enabled. */
+export function createRollingRestart(
+  cluster: Pick<ClusterConfig, "restartTime">,
+): Extract<Command, { kind: "restartAll" }> {
+  return { kind: "restartAll", lasts: restartTimeOf(cluster), caughtUp: true, leaderLast: true, handOver: true };
+}
+
+/** Cluster-wide items: add a replica, and start a rolling restart. */
+export function buildClusterMembershipItems(facts: MembershipMenuState): readonly MembershipMenuItem[] {
+  const { config } = facts;
+  if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
+  const restarting = createRealTimeButton("Rolling restart", createRollingRestart(config.cluster));
+  return [
+    createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
+      joining: 1,
+      leaving: [],
+    }),
+    createItem("restartAll", restarting, describeRestartImpact(config.cluster, facts)),
+  ];
+}
+
+/**
+ * Builds the item that resizes the cluster to `count` voters. `given` is the number of replica ids used so far. Crashed
+ * replicas are removed first, then the newest, and the leader last.
+ */
+export function buildResizeItem(
+  facts: MembershipMenuState,
+  count: number,
+  given: number,
+): MembershipMenuItem | undefined {
+  const voters = filterVoters(facts.replicas);
+  if (!selectSupports(facts, "manualMembership") || count === voters.length || (facts.group?.orders.length ?? 0) > 0)
+    return undefined;
+  const rank = ({ alive, role }: ReplicaSummary) => (!alive ? 2 : role === "leader" ? 0 : 1);
+  const inTurn = voters.toSorted((a, b) => rank(a) - rank(b) || a.replicaId - b.replicaId).map((one) => one.replicaId);
+  const fresh = Array.from({ length: Math.max(0, count - voters.length) }, (_, at) => replicaId(given + at + 1));
+  const rising = (ids: readonly ReplicaId[]) => ids.toSorted((a, b) => a - b);
+  const leaving = rising(inTurn.slice(count));
+  const step = createMembershipButton("From now on", {
+    kind: "changeMembers",
+    voters: rising([...inTurn.slice(0, count), ...fresh]),
+  });
+  const entry = createChangeItem(facts, "resize", step, { joining: fresh.length, leaving });
+  const [who, verb] = fresh.length > 0 ? [fresh, "join"] : [leaving, "leave"];
+  return {
+    ...entry,
+    note: `${formatNames(who)} ${verb}${who.length === 1 ? "s" : ""} while this run continues. ${entry.note}`,
+  };
+}

@@ -1,0 +1,68 @@
+/**
+ * Changes the replication mode. A running cluster cannot switch between leader-based and leaderless, so that change
+ * replays the run.
+ */
+
+import type { Micros } from "../../../base/units.ts";
+import type { ReplicationMode } from "../../../model/protocol/config/config.ts";
+import { changesClusterType } from "../../../model/protocol/config/convertClusterType.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import type { ModeResult, ModeSwitch } from "../../../model/protocol/writes/modeCounts.ts";
+import { MODE_TITLES } from "../../store/clusterKind.ts";
+import { convertRunToMode, describeModeConversion } from "../../store/leaderless/modeConversion.ts";
+import { hasHarmedWrites, listModeResults, sumModeCounts } from "../../store/writes/modeResults.ts";
+import { dispatchCommand } from "../dispatchCommand.ts";
+import { afterPreview } from "../lessons/closePreview.ts";
+import { rewriteRun } from "../runLifecycle.ts";
+import type { AppServices } from "../services.ts";
+
+/** Sets the replication mode, replaying the run if the mode needs the other kind of cluster. */
+export async function setReplicationMode(services: AppServices, mode: ReplicationMode): Promise<void> {
+  const now = services.store.getState().config?.cluster.mode;
+  if (now !== undefined && changesClusterType(now, mode))
+    await afterPreview(services, () => replayInMode(services, mode));
+  else await dispatchCommand(services, { kind: "setMode", mode });
+}
+
+/** Repeats the open run up to now in a cluster of the other kind. The former run is kept as a branch. */
+async function replayInMode(services: AppServices, mode: ReplicationMode): Promise<void> {
+  await rewriteRun(services, (inputs, now) => {
+    if (!changesClusterType(inputs.config.cluster.mode, mode)) return undefined;
+    const feed = inputs.config.shards === undefined ? services.store.getState().feed : [];
+    const earlier = captureModeResults(services, now);
+    return {
+      inputs: convertRunToMode(mode, inputs, now, feed),
+      name: `${MODE_TITLES[mode]}, from the beginning`,
+      tellsAnew: true,
+      says: (kept) => describeModeConversion(mode, kept, inputs),
+      afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
+    };
+  });
+}
+
+/** The results by mode of the run that a replay is about to replace. */
+export function captureModeResults({ store, frames }: AppServices, now: Micros): readonly ModeResult[] {
+  const { currentBranch } = store.getState();
+  return listModeResults({ currentBranch, virtualNow: now, modes: readModeResults(frames.own) });
+}
+
+function readModeResults(frame: Frame | undefined): readonly ModeResult[] {
+  return frame === undefined ? [] : sumModeCounts(frame.sharded?.shards ?? [frame]);
+}
+
+/** Gives the new branch the earlier results and, with its first frame, the result of the replay. */
+function recordModeSwitch({ store, frames }: AppServices, change: ModeSwitch): void {
+  const { currentBranch } = store.getState();
+  if (!change.earlier.some(hasHarmedWrites)) return;
+  store.setState({ currentBranch: { ...currentBranch, modeSwitch: change } });
+  let isDone = false;
+  const unsubscribe = frames.subscribe((frame) => {
+    const isOpen = store.getState().currentBranch.id === currentBranch.id;
+    if (isDone || (isOpen && frame.config.cluster.mode !== change.to)) return;
+    isDone = true;
+    // The first call comes before `subscribe` has returned.
+    queueMicrotask(() => unsubscribe());
+    const modeSwitch = { ...change, replayed: readModeResults(frame).at(-1) };
+    if (isOpen && frame.virtualNow >= change.at) store.setState({ currentBranch: { ...currentBranch, modeSwitch } });
+  });
+}

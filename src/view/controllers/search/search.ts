@@ -1,0 +1,239 @@
+/** Opens the search panel, sets the query and sends searches. */
+
+import { deepEqual } from "../../../base/equality.ts";
+import type { ClientId, ReplicaId } from "../../../base/ids.ts";
+import { seconds } from "../../../base/units.ts";
+import { getLoadedDataset, isDatasetInMemory } from "../../../data/datasets/loadedDatasets.ts";
+import { searchTextField } from "../../../model/protocol/commands.ts";
+import { isImportedDataset } from "../../../model/protocol/dataset.ts";
+import type { Item } from "../../../model/protocol/item.ts";
+import type { UserSearch } from "../../../model/protocol/requests/receipt.ts";
+import { findBackloggedWrite, isSlow } from "../../narration/replication/backlogStories.ts";
+import { selectStory } from "../../narration/selectStory.ts";
+import { createStoryContext } from "../../narration/storyContext.ts";
+import { currentLeader, isConnected } from "../../store/clusterSelectors.ts";
+import { isLessonOpen } from "../../store/lessons/lessonProgress.ts";
+import { searchCommandToQuery } from "../../store/lessons/lessonSearches.ts";
+import { predictRead } from "../../store/search/readPrediction.ts";
+import { areResultsWithheld, isSearchOpen, selectSearchingClient } from "../../store/search/searchPanel.ts";
+import { INITIAL_SEARCH, type SearchState } from "../../store/search/searchState.ts";
+import type { SearchQuery } from "../../store/uiState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { notifyOnError } from "../notifyOnError.ts";
+import type { AppServices } from "../services.ts";
+import { tryCommand } from "../tryCommand.ts";
+import {
+  createVectorQuery,
+  embedImportedText,
+  embedTextQuery,
+  getExampleQueries,
+  selectDataset,
+  toTextQuery,
+} from "./searchQueries.ts";
+
+type Services = Pick<AppServices, "store">;
+
+/** Shorter lag is ignored, because every replica is briefly behind after each write. */
+const MIN_NOTABLE_LAG = seconds(1);
+
+/** Returns the client attached to the replica that the current story is about. */
+function findStoryClient(state: ViewState): ClientId | undefined {
+  const { about } = selectStory(state);
+  return state.clients.find(({ home }) => home === about)?.clientId;
+}
+
+/** Returns the client whose replica is missing the most entries. Ties go to a follower's client. */
+function findStalestClient({ clients, replicas }: ViewState): ClientId | undefined {
+  const leader = currentLeader(replicas)?.replicaId;
+  const behind = (home: ReplicaId) => {
+    const { lag = 0, lagEntries = 0 } = replicas.find(({ replicaId }) => replicaId === home) ?? {};
+    return lag < MIN_NOTABLE_LAG ? 0 : lagEntries;
+  };
+  const [first] = clients.toSorted(
+    (one, other) =>
+      behind(other.home) - behind(one.home) || Number(one.home === leader) - Number(other.home === leader),
+  );
+  return first?.clientId;
+}
+
+/** Choosing a client or a replica returns to the preview. A lesson's product belongs to the lesson's client. */
+export function updateSearch({ store }: Services, changes: Partial<SearchState>): void {
+  const { search, picture, mapReplica } = store.getState();
+  const { clientId = search.clientId } = changes;
+  const sent = "clientId" in changes || "replicaId" in changes ? undefined : search.sent;
+  const sought = clientId === search.clientId ? search.sought : undefined;
+  store.setState({
+    search: { ...search, sent, sought, ...changes },
+    mapReplica: picture === "map" ? (changes.replicaId ?? mapReplica) : mapReplica,
+  });
+}
+
+/** Opens the panel, by default on its results, and leaves the focus where it is. */
+export function showSearch(services: Services, changes: Partial<SearchState> = {}): void {
+  updateSearch(services, { page: "results", ...changes });
+  services.store.getState().setPanel("search");
+}
+
+/** Only an item from the list of results belongs to the sent search. */
+export function openResult(services: Services, item: Item | undefined): void {
+  const { page, sent } = services.store.getState().search;
+  showSearch(services, { page: "item", item, sent: page === "results" ? sent : undefined });
+}
+
+/** Closes the side panel, and forgets whose search it showed. */
+export function resetSearch({ store }: Services): void {
+  store.setState({ sheetOpen: false, search: INITIAL_SEARCH });
+}
+
+/** A sent search and a result's page belong to the previous query, so both close. */
+export function setQuery({ store }: Services, query: SearchQuery): void {
+  store.setState(({ comparison, search }) => ({
+    query,
+    comparison: query.vector === undefined ? undefined : comparison,
+    search: {
+      ...search,
+      pendingText: query.isExample ? search.pendingText : undefined,
+      sent: undefined,
+      page: search.page === "item" ? "results" : search.page,
+    },
+  }));
+}
+
+/** Embedding can take seconds. The result is dropped if the user has moved on to another query or dataset. */
+export async function setTextQuery(
+  services: Pick<AppServices, "store" | "embeddingService">,
+  text: string,
+): Promise<void> {
+  const { store } = services;
+  const workload = store.getState().config?.workload;
+  if (workload === undefined) return;
+  const { dataset } = workload;
+  updateSearch(services, { pendingText: text });
+  const finish = (query: SearchQuery): void => {
+    const state = store.getState();
+    if (state.search.pendingText !== text) return;
+    if (deepEqual(selectDataset(state), dataset)) setQuery(services, query);
+    else updateSearch(services, { pendingText: undefined });
+  };
+  if (!isImportedDataset(dataset) || text.trim() === "") await embedTextQuery(workload, text, finish);
+  else finish(toTextQuery(text, await embedImportedText(services, dataset, text)));
+}
+
+/**
+ * Sets an example query if there is none, so that the panel is not empty. An imported data set uses its first
+ * vector.
+ */
+export async function setDefaultQuery(services: Services): Promise<void> {
+  const { store } = services;
+  const { config, query } = store.getState();
+  if (config === undefined || query.vector !== undefined || query.text !== "") return;
+  // The map would draw the results, which may answer a lesson's question.
+  if (areResultsWithheld(store.getState())) return;
+  const { dataset } = config.workload;
+  const setExample = (example: SearchQuery): void => setQuery(services, { ...example, isExample: true });
+  if (isImportedDataset(dataset)) {
+    const [first] = isDatasetInMemory(dataset) ? getLoadedDataset(dataset).items : [];
+    const draft = first?.drafts[0];
+    if (first === undefined || draft === undefined) return;
+    setExample(createVectorQuery({ id: first.id, payload: draft.payload, values: draft.embedding }));
+    return;
+  }
+  const suggested = getExampleQueries(dataset);
+  const words = suggested[1] ?? suggested[0];
+  if (words !== undefined) await embedTextQuery(config.workload, words, setExample);
+}
+
+/** Previews the answer that the client would get. */
+export async function previewClient(services: Services, clientId: ClientId): Promise<void> {
+  showSearch(services, { clientId, replicaId: undefined });
+  await setDefaultQuery(services);
+}
+
+/** Previews the search of the client that reads from the replica, or else that replica's own data. */
+export function previewReplica(services: AppServices, replicaId: ReplicaId): void {
+  const state = services.store.getState();
+  const beside = state.clients.find(
+    ({ clientId, home }) => home === replicaId && isConnected(state.cuts, clientId, home),
+  );
+  const clientId = beside?.clientId ?? state.clients[0]?.clientId;
+  // A client soon takes its searches from a slow replica to another one.
+  const isAvoided = state.replicas.some((one) => one.replicaId === replicaId && isSlow(one));
+  const { latest } = services.frames;
+  const isAnswering = beside && latest && predictRead(latest, beside.clientId).replicaId === replicaId;
+  const isOwn = isAnswering && state.config?.cluster.readPolicy === "any" && !isAvoided && state.sharded === undefined;
+  showSearch(services, { clientId, replicaId: isOwn ? undefined : replicaId });
+}
+
+/** A closed panel opens on the client that is most likely to see a failure, unless a lesson has chosen one. */
+export async function openSearch(services: Services, page: SearchState["page"] = "results"): Promise<void> {
+  const state = services.store.getState();
+  if (!isSearchOpen(state) && state.search.lesson === undefined)
+    updateSearch(services, { clientId: findStoryClient(state) ?? findStalestClient(state), replicaId: undefined });
+  showSearch(services, { page });
+  if (page === "results") services.store.setState({ searchFocus: state.searchFocus + 1 });
+  await setDefaultQuery(services);
+}
+
+/** Sets the query to the product whose write was acknowledged in event `sequence`. */
+export function setQueryToWrite(services: Services, sequence: number): void {
+  const { feed } = services.store.getState();
+  const saved = feed.find((event) => event.sequence === sequence)?.fact;
+  if (saved?.kind !== "writeAcknowledged" || saved.operation.kind !== "put") return;
+  const { id, payload, embedding } = saved.operation;
+  setQuery(services, createVectorQuery({ id, payload, values: embedding.values }));
+}
+
+/** Opens a replica's results. Unless the user has typed a query, a slow replica is asked for a write in its backlog. */
+export async function searchOnReplica(services: AppServices, replicaId: ReplicaId): Promise<void> {
+  const state = services.store.getState();
+  const { config, query, replicas } = state;
+  const replica = replicas.find((one) => one.replicaId === replicaId);
+  const isTyped = query.text !== "" && query.isExample !== true && query.itemId === undefined;
+  const write = config && replica && findBackloggedWrite(createStoryContext(state, config), replica);
+  if (write !== undefined && !isTyped && !isLessonOpen(state)) setQueryToWrite(services, write);
+  previewReplica(services, replicaId);
+  await openSearch(services);
+}
+
+/**
+ * Sends the query from a simulated client, so that the search is part of the run, takes virtual time and can fail.
+ * With shards, the page returns to the overview, which does not draw the search's messages, so a paused run resumes.
+ * Without shards the run stays paused, so that the user can step through the search.
+ */
+export async function sendSearch(services: AppServices): Promise<void> {
+  const { store, session } = services;
+  const state = store.getState();
+  const { config, searchK, playing, notify } = state;
+  const { vector, text, label } = state.query;
+  const client = selectSearchingClient(state);
+  if (vector === undefined || client === undefined || config === undefined) return;
+  const k = searchK ?? config.workload.k;
+  await notifyOnError(services, async () => {
+    const outcome = await tryCommand(services, { kind: "search", client, values: vector, k, ...searchTextField(text) });
+    if (!outcome.taken) return notify(outcome.problem.message);
+    // One shard has only a part of the answer.
+    state.showShard(undefined);
+    const sent = { clientId: client, at: outcome.at, label };
+    updateSearch(services, { page: "results", clientId: client, replicaId: undefined, sent });
+    if (state.sharded !== undefined && !playing) await session.play();
+  });
+}
+
+/** Shows a search that was sent earlier, under its own query. */
+export async function showSentSearch(services: AppServices, search: UserSearch): Promise<void> {
+  const { clientId, askedAt: at, requestId } = search;
+  const { searches, query: visible, notify } = services.store.getState();
+  const laterCount = searches.filter((one) => one.clientId === clientId && one.askedAt === at).indexOf(search);
+  const { inputs } = await services.session.inputs();
+  const command = inputs.commands
+    .flatMap(({ command, at: sentAt }) =>
+      sentAt === at && command.kind === "search" && command.client === clientId ? command : [],
+    )
+    .at(-1 - laterCount);
+  if (command === undefined) return notify("The run did not record the query of this search.");
+  // The command does not name the item of a search for similar items.
+  const isVisible = visible.vector?.every((value, index) => value === command.values[index]);
+  const query = isVisible ? visible : searchCommandToQuery(command);
+  setQuery(services, query);
+  showSearch(services, { clientId, replicaId: undefined, sent: { clientId, at, requestId, label: query.label } });
+}

@@ -1,0 +1,67 @@
+/** The head of the Write panel, which shows the followed item and chooses another. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { itemNames } from "../../../../../data/datasets/itemNames.ts";
+import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
+import { selectDataset } from "../../../../controllers/search/searchQueries.ts";
+import { formatTextBody } from "../../../../narration/search/importedText.ts";
+import { findLossTimes } from "../../../../narration/writes/lossTimes.ts";
+import { ProductImage } from "../../../drawing/productImages/ProductImage.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import type { ItemList } from "./useItems.ts";
+
+interface ItemChooserProps {
+  readonly label: string;
+  readonly item: FollowedItem | undefined;
+  readonly list: ItemList;
+  /** The element that says why the list could not be loaded. */
+  readonly problemId: string;
+}
+
+function describeContent({ latest }: FollowedItem): string {
+  if (latest === undefined) return "Nobody has written it yet.";
+  const { payload } = latest;
+  if (payload.kind === "product") return payload.description;
+  return payload.kind === "colour" ? payload.hex : formatTextBody(payload) || payload.text;
+}
+
+export function ItemChooser({ label, item, list, problemId }: ItemChooserProps): ReactNode {
+  const { store } = useServices();
+  const chosen = useView((state) => state.chosenItem ?? "");
+  const dataset = useView(selectDataset);
+  const receipts = useView((state) => state.receipts);
+  const losses = useView(useShallow(findLossTimes));
+  const payload = item?.latest?.payload;
+  const names = new Map(list.items.map((one) => [one.id, one.payload.name]));
+  // The list lacks deleted and unacknowledged items.
+  for (const { operation } of receipts)
+    if (!names.has(operation.id))
+      names.set(
+        operation.id,
+        operation.kind === "put" ? operation.payload.name : (itemNames(dataset).get(operation.id) ?? operation.id),
+      );
+  names.set(chosen, payload?.name ?? names.get(chosen) ?? chosen);
+  return (
+    <>
+      {payload === undefined ? null : <ProductImage payload={payload} />}
+      <div className="grow narrow">
+        <select
+          className="write-item bare wide block one-line ink strong"
+          aria-label={label}
+          aria-describedby={list.problem && problemId}
+          value={chosen}
+          onChange={({ target }) => store.setState({ chosenItem: target.value })}
+          onPointerDown={list.refresh}
+          onFocus={list.refresh}
+        >
+          {[...names].map(([id, name]) => (
+            <option key={id} value={id}>
+              {losses.has(id) && id !== chosen ? `${name} (lost a write)` : name}
+            </option>
+          ))}
+        </select>
+        <p className="small quiet one-line pad-x-1">{item && describeContent(item)}</p>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,105 @@
+/** Lists the writes and reads of the followed item with their endings. A user's write opens to show its receipt. */
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import type { FollowedItem, FollowedOperation } from "../../../../../model/protocol/following/followedItem.ts";
+import type { Receipt } from "../../../../../model/protocol/requests/receipt.ts";
+import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
+import { describeEnding, describeOperation } from "../../../../narration/following/operationText.ts";
+import {
+  describeReceiptEntry,
+  describeReceiptOutcome,
+  describeReceiptReplication,
+  getReceiptState,
+} from "../../../../narration/writes/writeReceiptText.ts";
+import { selectClusterKindText } from "../../../../store/clusterKindText.ts";
+import { selectEventsAtRisk } from "../../../../store/timeline/timelineMarks.ts";
+import { LinkButton } from "../../../shared/controls/LinkButton.tsx";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+function ReceiptDetails({ receipt }: { readonly receipt: Receipt }): ReactNode {
+  const replication = useView(({ replicas }) => describeReceiptReplication(receipt, replicas));
+  const outcome = describeReceiptOutcome(receipt, getReceiptState(receipt, useView(selectEventsAtRisk)));
+  return <p className="note">{[outcome, describeReceiptEntry(receipt), replication].filter(Boolean).join(" · ")}</p>;
+}
+
+function RetryOffer({ receipt: { requestId, predatesRestore } }: { readonly receipt: Receipt }): ReactNode {
+  const services = useServices();
+  const { retry } = useView(selectClusterKindText);
+  if (predatesRestore)
+    return (
+      <p className="note">The cluster has been restored since, so this write cannot be retried. Send a new write.</p>
+    );
+  return (
+    <>
+      {retry.warning === undefined ? null : <p className="note">{retry.warning}</p>}
+      <LinkButton isTarget onPress={() => sendItemRequest(services, { kind: "retry", requestId })}>
+        {retry.label}
+      </LinkButton>
+    </>
+  );
+}
+
+interface OperationRowProps {
+  readonly operation: FollowedOperation;
+  readonly replicaCount: number;
+}
+
+function OperationRow({ operation, replicaCount }: OperationRowProps): ReactNode {
+  const receipt = useView(({ receipts }) =>
+    operation.kind === "write" ? receipts.find(({ requestId }) => requestId === operation.requestId) : undefined,
+  );
+  const { text, tone } = describeEnding(operation, replicaCount);
+  const line = (
+    <>
+      <span className={operation.isBackground ? "quiet" : "strong"}>
+        {describeOperation(operation)}
+        {operation.isBackground ? <span className="small"> (other traffic)</span> : null}
+      </span>{" "}
+      <span className={`last ${tone}`}>{text}</span>
+    </>
+  );
+  if (receipt === undefined) return <li className="write-operation row wrap">{line}</li>;
+  return (
+    <li>
+      <details>
+        <summary className="write-operation row wrap wide">{line}</summary>
+        <ReceiptDetails receipt={receipt} />
+      </details>
+      {receipt.outcome === "unknown" ? <RetryOffer receipt={receipt} /> : null}
+    </li>
+  );
+}
+
+export function OperationList({ item }: { readonly item: FollowedItem | undefined }): ReactNode {
+  const list = useRef<HTMLElement>(null);
+  const [hasOpenRow, setHasOpenRow] = useState(false);
+  const offersRetry = item?.operations.some(({ outcome, isBackground }) => outcome === "unknown" && !isBackground);
+  const newest = item?.operations.findLast(({ isBackground }) => !isBackground)?.requestId;
+  useEffect(() => {
+    if (newest !== undefined && list.current !== null) list.current.scrollTop = 0;
+  }, [newest]);
+  return (
+    <section
+      ref={list}
+      className="write-operations column upwards line-above"
+      data-tall={hasOpenRow || offersRetry ? "" : undefined}
+      onToggle={({ currentTarget }) => setHasOpenRow(currentTarget.querySelector("[open]") !== null)}
+      aria-label="Writes and reads"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list
+      tabIndex={0}
+    >
+      {item === undefined || item.operations.length === 0 ? (
+        <p className="note pad-y-1">Your writes and reads appear here, each with its outcome.</p>
+      ) : (
+        <ol>
+          {item.operations.map((operation) => (
+            <OperationRow
+              key={`${operation.kind} ${operation.requestId}`}
+              operation={operation}
+              replicaCount={item.copies.length}
+            />
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,102 @@
+/** The requests that take one click: writing a price, and reading. */
+import { type ReactNode, useId, useState } from "react";
+import type { ClientId } from "../../../../../base/ids.ts";
+import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
+import { sendItemRequest } from "../../../../controllers/following/itemRequests.ts";
+import { shownName } from "../../../../names/shownNames.ts";
+import { createPriceChange, suggestPrice } from "../../../../store/following/priceChange.ts";
+import { ariaButtonProps } from "../../../shared/controls/ariaButtonProps.ts";
+import { Button } from "../../../shared/controls/Button.tsx";
+import { FieldError } from "../../../shared/controls/Field.tsx";
+import { SelectField } from "../../../shared/controls/SelectField.tsx";
+import { useServices } from "../../../shared/hooks/appContext.ts";
+import { useReplicaIds } from "../../../shared/hooks/useReplicaIds.ts";
+import { ClientChooser } from "./ClientChooser.tsx";
+import { PRICE_PROBLEM, parsePrice } from "./writeForm.ts";
+
+const BY_READ_POLICY = "auto";
+
+interface RequestProps {
+  readonly item: FollowedItem | undefined;
+  readonly client: ClientId;
+}
+
+function PriceForm({ item, client, children }: RequestProps & { readonly children: ReactNode }): ReactNode {
+  const services = useServices();
+  const [typed, setTyped] = useState<string>();
+  const [problem, setProblem] = useState<string>();
+  // A quick second click comes before the frame that has the first price.
+  const [sent, setSent] = useState<readonly number[]>([]);
+  const problemId = useId();
+  const text = typed ?? (item?.latest === undefined ? "" : String(suggestPrice([...item.prices, ...sent]) / 100));
+  const write = async (): Promise<void> => {
+    if (item?.latest === undefined) return;
+    const price = parsePrice(text);
+    const draft = price === undefined ? undefined : createPriceChange(item, price);
+    if (price === undefined || draft === undefined) return setProblem(PRICE_PROBLEM);
+    setProblem(undefined);
+    setSent([price]);
+    if (await sendItemRequest(services, { kind: "write", client, draft }, ({ message }) => setProblem(message)))
+      setTyped((now) => (now === text ? undefined : now));
+  };
+  return (
+    <form
+      className="write-requests rows"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        void write();
+      }}
+    >
+      <span className="write-price row relative">
+        <input
+          className="field-input"
+          aria-label="Price (€)"
+          aria-invalid={problem !== undefined}
+          aria-describedby={problem && problemId}
+          autoComplete="off"
+          inputMode="decimal"
+          value={text}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </span>
+      <Button type="submit" aria-disabled={item?.latest === undefined}>
+        Write price
+      </Button>
+      {children}
+      {problem === undefined ? null : <FieldError id={problemId}>{problem}</FieldError>}
+    </form>
+  );
+}
+
+export function RequestControls({ item, client, hasPrice }: RequestProps & { readonly hasPrice: boolean }): ReactNode {
+  const services = useServices();
+  const replicas = useReplicaIds();
+  const [source, setSource] = useState(BY_READ_POLICY);
+  const to = replicas.find((one) => shownName(one) === source);
+  const read = (): void => {
+    if (item !== undefined) void sendItemRequest(services, { kind: "read", client, id: item.id, ...(to && { to }) });
+  };
+  const readButton = <Button {...ariaButtonProps(item !== undefined, read)}>Read</Button>;
+  return (
+    <>
+      <div className="write-route row wrap apart gap-1">
+        <ClientChooser client={client} />
+        <SelectField
+          row
+          label="Read from"
+          value={to === undefined ? BY_READ_POLICY : source}
+          choices={[BY_READ_POLICY, ...replicas.map(shownName)]}
+          onChoose={setSource}
+        />
+      </div>
+      {hasPrice ? (
+        <PriceForm item={item} client={client}>
+          {readButton}
+        </PriceForm>
+      ) : (
+        readButton
+      )}
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+import { useEffect } from "react";
+import type { FollowedItem } from "../../../../../model/protocol/following/followedItem.ts";
+import { chooseDefaultItem } from "../../../../controllers/following/itemRequests.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+
+/** Makes sure that an item is chosen and that its shard is open. Returns the item once a frame describes it. */
+export function useChosenItem(): FollowedItem | undefined {
+  const services = useServices();
+  const item = useView(({ followed, chosenItem }) => (followed?.id === chosenItem ? followed : undefined));
+  const runWithoutItem = useView(({ isFollowing, chosenItem, sharded, shard, runId, config }) =>
+    config && isFollowing && chosenItem === undefined && sharded?.shown === shard ? runId : undefined,
+  );
+  useEffect(() => {
+    if (runWithoutItem !== undefined) void chooseDefaultItem(services);
+  }, [services, runWithoutItem]);
+  useEffect(() => {
+    const { shard, showShard, chosenItem } = services.store.getState();
+    // An item that has never been written may not have its final shard yet.
+    if (item?.latest === undefined || item.id !== chosenItem || shard === undefined || shard === item.shard) return;
+    showShard(item.shard);
+    services.store.setState({ chosenItem });
+  }, [services, item]);
+  return item;
+}

@@ -1,0 +1,111 @@
+/** The inspector: a message beside the state of its receiver, or a replica, as they are at the playhead. */
+import { type ReactNode, useEffect, useMemo, useRef } from "react";
+import type { InspectionTarget } from "../../../../../model/protocol/inspection/inspection.ts";
+import type { ClusterSession } from "../../../../../model/protocol/session.ts";
+import { createInspectionReader } from "../../../../controllers/inspection/inspectionReader.ts";
+import { closeInspector } from "../../../../controllers/inspection/inspector.ts";
+import { describeMessage, type MessageText } from "../../../../narration/inspection/messageText.ts";
+import { describeReplica, type ReplicaText } from "../../../../narration/inspection/replicaText.ts";
+import { isAwaitingGuess, selectLessonProgress } from "../../../../store/lessons/lessonProgress.ts";
+import { isShardOverview } from "../../../../store/shards/shardSelection.ts";
+import type { ViewState } from "../../../../store/viewStore.ts";
+import { useServices, useView } from "../../../shared/hooks/appContext.ts";
+import { useRunQuery } from "../../../shared/hooks/useRunQuery.ts";
+import { StepControls } from "../../../views/parts/stepping/StepControls.tsx";
+import { Facts } from "./Facts.tsx";
+import { MessageActions, ReplicaActions } from "./InspectorActions.tsx";
+import { MessageList } from "./MessageList.tsx";
+import "../../../views/parts/stepping/steppingPanel.css";
+import "./inspector.css";
+
+/** The inspector reads one shard of the real run, and could give away a lesson's answer. */
+function mustClose(state: ViewState): boolean {
+  return (
+    state.preview !== undefined || state.opensLesson !== undefined || isAwaitingGuess(state) || isShardOverview(state)
+  );
+}
+
+function MessageDetails({ text: { fields, rule, carried } }: { readonly text: MessageText }): ReactNode {
+  return (
+    <>
+      {fields && <Facts table={fields} isComparison />}
+      {rule && <p className="quiet">{rule}</p>}
+      {carried && <Facts table={carried} />}
+    </>
+  );
+}
+
+function ReplicaDetails({ text: { facts, tables } }: { readonly text: ReplicaText }): ReactNode {
+  return (
+    <>
+      <dl className="inspector-state rows digits">
+        {facts.map(([name, value]) => (
+          <div key={name} className="line apart line-below">
+            <dt>{name}</dt>
+            <dd className="bold to-right">{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {tables.map((table) => (
+        <Facts key={table.title} table={table} />
+      ))}
+    </>
+  );
+}
+
+export default function InspectorPanel({ target }: { readonly target: InspectionTarget }): ReactNode {
+  const { store } = useServices();
+  const history = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
+  const query = useMemo(() => {
+    const read = createInspectionReader(target);
+    return async (session: ClusterSession) => ({ history, shown: target, inspection: await read(session) });
+  }, [target, history]);
+  const { answer, problem } = useRunQuery(query, { keepsPrevious: true });
+  const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
+  const isClosing = useView(mustClose);
+  useEffect(() => {
+    if (isClosing) closeInspector(store);
+  }, [isClosing, store]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const body = useRef<HTMLDivElement>(null);
+  const shown = answer?.shown;
+  const focused = useRef<InspectionTarget>(undefined);
+  useEffect(() => {
+    if (shown === undefined || shown === focused.current) return;
+    focused.current = shown;
+    heading.current?.focus({ preventScroll: true });
+    if (body.current) body.current.scrollTop = 0;
+  }, [shown]);
+  const message = answer && shown?.kind === "message" ? describeMessage(shown, answer.inspection) : undefined;
+  const replica = answer && shown?.kind === "replica" ? describeReplica(answer.inspection) : undefined;
+  const { title = "Inspector", status = problem } = message ?? replica ?? {};
+  return (
+    <>
+      <div className="inspector-head fixed line-below">
+        <h2 ref={heading} className="bold unringed" tabIndex={-1}>
+          {title}
+        </h2>
+        <p className="quiet digits">{status}</p>
+      </div>
+      <div
+        ref={body}
+        className="inspector-body panel-body column grow relative scroller"
+        role="group"
+        aria-label="Details"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the tables.
+        tabIndex={0}
+      >
+        {message && <MessageDetails text={message} />}
+        {replica && <ReplicaDetails text={replica} />}
+        {answer?.inspection.fate?.kind === "inFlight" && <MessageActions onDrop={() => heading.current?.focus()} />}
+        {shown?.kind === "replica" && <ReplicaActions replicaId={shown.replicaId} />}
+        {answer && <MessageList />}
+      </div>
+      {isInLesson ? null : (
+        <div className="panel-steps panel-body fixed line-above pad-y-2">
+          <StepControls />
+        </div>
+      )}
+    </>
+  );
+}

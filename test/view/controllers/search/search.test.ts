@@ -1,0 +1,24 @@
+import { expect, it, vi } from "vitest";
+import { seconds } from "../../../../src/base/units.ts";
+import { datasetByName } from "../../../../src/data/datasets/dataset.ts";
+import { defaultRun } from "../../../../src/model/protocol/config/defaults.ts";
+import { sendSearch, setQuery } from "../../../../src/view/controllers/search/search.ts";
+import { createRunInputs } from "../../../../src/view/store/runInputs.ts";
+import { createHeadlessPage } from "../../../support/headlessPage.ts";
+import { shardedTestConfig } from "../../../support/shardedClusters.ts";
+
+it.each([
+  ["leaves a run without shards paused", defaultRun(7), 0],
+  ["resumes a paused run with shards", shardedTestConfig(7), 1],
+])("sends the search, and %s", async (_, config, resumptions) => {
+  const page = await createHeadlessPage();
+  const { session, store } = page;
+  await session.open(createRunInputs(config), seconds(1));
+  await vi.waitFor(() => expect(store.getState()).toMatchObject({ config: { seed: 7 }, playing: false }));
+  const play = vi.spyOn(session, "play");
+  const vector = new Float32Array(datasetByName(config.workload.dataset).dimension).fill(1);
+  setQuery(page, { ...store.getState().query, vector });
+  await sendSearch(page);
+  expect((await session.inputs()).inputs.commands).toMatchObject([{ command: { kind: "search" } }]);
+  expect(play).toHaveBeenCalledTimes(resumptions);
+});
