@@ -26,7 +26,7 @@ function tried(change: object) {
 
 it("appears in the expected lessons", () => {
   const having = lessonNames.filter((name) =>
-    lessonNamed(name).chapter.scenes.some(({ ask }) => ask?.drag !== undefined),
+    lessonNamed(name).lesson.scenes.some(({ ask }) => ask?.drag !== undefined),
   );
   expect(having).toEqual([
     "one-write",
@@ -53,12 +53,12 @@ it("computes each result from a separate run", () => {
 
 it("round-trips through a lesson file", () => {
   const { inputs, chapter, title } = lessonNamed("write-meets-read");
-  const again = readScenario(JSON.stringify(lessonToScenario(inputs, { ...chapter, title })));
+  const again = readScenario(JSON.stringify(lessonToScenario(inputs, { ...lesson, title })));
   expect(again.ok && again.value.scenes).toEqual(chapter.scenes);
 });
 
 it("shows the previous value next to each changed result", () => {
-  const drag = present(lessonNamed("write-meets-read").chapter.scenes[1]?.ask?.drag, "the drag");
+  const drag = present(lessonNamed("write-meets-read").lesson.scenes[1]?.ask?.drag, "the drag");
   expect(formatWhatIfResult(drag, [3, 10.2, 512], [0, 9.8, 12])).toBe(
     "Shoe found: yes (was no). The write takes 10 ms, the search 512 ms (was 12 ms).",
   );

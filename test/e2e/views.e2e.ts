@@ -128,7 +128,7 @@ for (const { kind, file, views, everyCommit = views, tag = [] } of CLUSTERS) {
         await chooseView(page, titleOf(name));
         if (name === "drill") await page.getByRole("button", { name: "Run the drill" }).click();
         await expectView(page, name);
-        const instant = isPageView(VIEWS[name].picture) ? undefined : 5.5 - index / 4;
+        const instant = isPageView(VIEWS[name].view) ? undefined : 5.5 - index / 4;
         if (instant !== undefined) {
           await seekAndWait(page, instant);
           await expect(page.locator(".app-stage [aria-busy=true]")).toHaveCount(0);
@@ -151,7 +151,7 @@ for (const { kind, file, views, everyCommit = views, tag = [] } of CLUSTERS) {
         await expectView(page, name);
         await page.keyboard.press("Escape");
         await expectView(page, "cluster");
-        if (!("shards" in file) || !isShardView(VIEWS[name].picture)) return;
+        if (!("shards" in file) || !isShardView(VIEWS[name].view)) return;
         // The view has opened the first shard, which closes next.
         await expect(shardSwitcher(page)).toHaveText("Shard A");
         await page.keyboard.press("Escape");
@@ -169,7 +169,7 @@ for (const { kind, file, views, tag = [] } of CLUSTERS.filter((cluster) => "shar
     otherUserPage,
   }) => {
     await openCluster(page, { ...file, actions: [{ at: "2s", do: "crash", machine: "m2" }] });
-    const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].picture));
+    const shardViews = VIEW_NAMES.filter((name) => views.includes(name) && isShardView(VIEWS[name].view));
     for (const [index, name] of shardViews.entries()) {
       await test.step(name, async () => {
         await chooseView(page, titleOf(name));

@@ -29,7 +29,7 @@ async function allStops(): Promise<readonly Stop[]> {
   const found: Stop[] = [];
   for (const lesson of loadBuiltInLessons().filter(({ inputs }) => inputs.config.shards === undefined)) {
     const { session, stopAt } = await lessonStops(lesson);
-    for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
+    for (const [at, { ask }] of lesson.lesson.scenes.entries()) {
       for (const step of ask === undefined ? (["said"] as const) : (["asking", "answered"] as const)) {
         const { frame } = await stopAt(at, step);
         if (whyPhonesCannotFollow(frame.config, frame.counters.eventsProcessed) !== undefined) continue;

@@ -47,13 +47,13 @@ import { caseCount } from "../support/cases.ts";
 import { measureExercisesInline, planInline } from "../support/inlineServices.ts";
 import { initialLessonProgress, lessonNamed } from "../support/lessonStops.ts";
 
-const lesson = lessonNamed("one-press");
-const begun = await initialLessonProgress(lesson);
+const scenario = lessonNamed("one-press");
+const begun = await initialLessonProgress(scenario);
 
 /** Creates a presentation with a class session, paused at the exercise. */
 function setUpExercise() {
-  const [store, lecture] = [createViewStore(), "a-lecture"];
-  if (!isLectureId(lecture)) throw new Error("This is no id of a lecture.");
+  const [store, id] = [createViewStore(), "a-lecture"];
+  if (!isLectureId(id)) throw new Error("This is no id of a lecture.");
   const classSession = {
     connection: "open",
     addresses: ["http://laptop/v"],
@@ -61,16 +61,16 @@ function setUpExercise() {
     isDoorOpen: true,
     showsCode: false,
   } as const;
-  const presenting = {
-    lecture,
+  const lecture = {
+    id,
     isBlack: false,
     began: 0,
-    chapter: undefined,
-    course: undefined,
+    timedLesson: undefined,
+    timetableStart: undefined,
     votes: {},
     classSession,
   };
-  store.setState({ lesson, course: { ...begun, at: 1, step: "said" }, presenting });
+  store.setState({ scenario, lessonProgress: { ...begun, sceneIndex: 1, step: "said" }, lecture });
   const offered = (): OfferedExercise => {
     const sent = lecturerRequestSchema.parse(
       JSON.parse(JSON.stringify({ kind: "turn", turn: buildPhoneExercise(store.getState()) })),
@@ -107,7 +107,7 @@ it("gives the same hash and metrics on the phone, in the chart and on the stage"
     expect({ readings, hash }).toEqual(ofPage[at]);
     // The phone showed these readings before the student acted.
     expect(readings.slice(0, press.step)).toEqual(unpressed.slice(0, press.step));
-    const { inputs, scenes, until } = buildPressReplay(placed, press, lesson.chapter.until);
+    const { inputs, scenes, until } = buildPressReplay(placed, press, scenario.lesson.until);
     const end = present((await planInline(inputs, scenes, until)).at(-1), "the outcome");
     expect(end.provided).toEqual(readings.at(-1));
     expect(replay(inputs, datasetByName("products"), present(end.at, "its instant")).hash()).toBe(hash);
@@ -143,7 +143,7 @@ it("simulates each submission once, keeps a phone's first one, and hides results
 
 it("cannot be revealed before the Reveal button appears", () => {
   const { store, offered } = setUpExercise();
-  store.setState({ awaitsPicture: true });
+  store.setState({ isAwaitingView: true });
   expect(buildLectureView(store.getState())?.next).toBe("Skip ahead");
   expect([handleExerciseInput(store, "nextScene"), offered().isOpen]).toEqual([false, true]);
 });
@@ -152,8 +152,8 @@ it("keeps its submissions and stays closed after a reload", () => {
   const { store, turn } = setUpExercise();
   recordSubmissions(store, rosterOf(turn().id, spreadPresses(5)));
   handleExerciseInput(store, "nextScene");
-  const presenting = present(store.getState().presenting, "a lecture");
-  const left = present(parseSavedLecture(serializeLecture(store.getState(), presenting, 0), 0), "a saved lecture");
+  const lecture = present(store.getState().lecture, "a lecture");
+  const left = present(parseSavedLecture(serializeLecture(store.getState(), lecture, 0), 0), "a saved lecture");
   expect(restoreExercises(left)).toEqual({ [turn().id]: { presses: turn().presses, outcomes: {}, isRevealed: true } });
 });
 
@@ -162,7 +162,7 @@ it("reports a simulation failure only once", async () => {
   const measureExercises = vi.fn(() => Promise.reject(new Error("no thread")));
   const stop = computeExerciseOutcomes({ store, measureExercises });
   await vi.waitFor(() => expect(store.getState().notice?.text).toContain("no thread"));
-  store.getState().leaveNotice();
+  store.getState().clearTemporaryNotice();
   stop();
   expect(measureExercises).toHaveBeenCalledTimes(1);
 });

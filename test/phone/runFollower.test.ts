@@ -118,10 +118,10 @@ const lessons = loadBuiltInLessons().filter(({ name, inputs }) =>
   isLongSuite ? inputs.config.shards === undefined : name === "one-write",
 );
 
-it.each(lessons)("$name: matches the lecturer's hash at every stop", async (lesson) => {
-  const { session, stopAt } = await lessonStops(lesson);
+it.each(lessons)("$name: matches the lecturer's hash at every stop", async (scenario) => {
+  const { session, stopAt } = await lessonStops(scenario);
   const follower = new RunFollower();
-  for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
+  for (const [at, { ask }] of scenario.lesson.scenes.entries()) {
     for (const step of ask === undefined ? (["said"] as const) : (["asking", "answered"] as const)) {
       const { frame } = await stopAt(at, step);
       const followed = await buildFollowedRun(session);

@@ -72,30 +72,30 @@ it("shows a stale price on as many phones as the projector reports, and marks it
 });
 
 it("keeps the shop in the lesson on stale reads closed from the partition until the question is over", async () => {
-  const lesson = lessonNamed("cut-off-shop");
-  const begun = await initialLessonProgress(lesson);
-  const lecture = "lecture-1";
-  if (!isLectureId(lecture)) throw new Error("That should be an id.");
+  const scenario = lessonNamed("cut-off-shop");
+  const begun = await initialLessonProgress(scenario);
+  const id = "lecture-1";
+  if (!isLectureId(id)) throw new Error("That should be an id.");
   const classSession = { connection: "open", addresses: [], here: 1, isDoorOpen: true, showsCode: false } as const;
-  const presenting = {
-    lecture,
+  const lecture = {
+    id,
     isBlack: false,
     began: 0,
-    chapter: undefined,
-    course: undefined,
+    timedLesson: undefined,
+    timetableStart: undefined,
     votes: {},
     classSession,
   };
-  const state = { ...createViewStore().getState(), lesson, config: lesson.inputs.config, presenting };
+  const state = { ...createViewStore().getState(), scenario, config: scenario.inputs.config, lecture };
   const openAt = (at: number) =>
-    LESSON_PHASES.filter((step) => getPhoneShop({ ...state, course: { ...begun, at, step } }));
+    LESSON_PHASES.filter((step) => getPhoneShop({ ...state, lessonProgress: { ...begun, sceneIndex: at, step } }));
   expect(openAt(0)).toContain("said");
   expect([openAt(1), openAt(2)]).toEqual([["coming"], ["over"]]);
 });
 
 it("accepts one order per phone in the lesson on failover, and shows each phone that its order was lost", async () => {
-  const lesson = lessonNamed("forty-orders");
-  const { session, stopAt } = await lessonStops(lesson);
+  const scenario = lessonNamed("forty-orders");
+  const { session, stopAt } = await lessonStops(scenario);
   const phones = caseCount(MAX_PHONES, 80);
   const wishes = () => new Map(numbersTo(phones).map((number) => [number, number % 200]));
   const give = async (waiting: Map<number, number>) => {
@@ -134,9 +134,9 @@ it("accepts one order per phone in the lesson on failover, and shows each phone 
     note: "no replica has it",
   });
   // The lesson's text counts the phones' orders as well as its own forty.
-  const { scenes, until } = lesson.chapter;
+  const { scenes, until } = scenario.lesson;
   const asked = scenes.findIndex(({ ask }) => ask !== undefined);
-  const own = (await planInline(lesson.inputs, scenes, until))[asked];
+  const own = (await planInline(scenario.inputs, scenes, until))[asked];
   const changed = (await planInline(progress.inputs, scenes, until))[asked];
   expect([own?.provided, changed?.provided, changed?.answer?.value]).toEqual([[40], [40 + phones], 0]);
 });

@@ -14,27 +14,27 @@ import { InlineHost } from "./inlineHost.ts";
 import { planInline } from "./inlineServices.ts";
 
 export function lessonNamed(name: string): LoadedLesson {
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  return lesson;
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  return scenario;
 }
 
 /** A lesson's starting state, with its answers already computed. */
-export async function initialLessonProgress({ inputs, chapter }: LoadedLesson): Promise<LessonProgress> {
-  return createLessonProgress(chapter, await planInline(inputs, chapter.scenes, chapter.until));
+export async function initialLessonProgress({ inputs, lesson }: LoadedLesson): Promise<LessonProgress> {
+  return createLessonProgress(lesson, await planInline(inputs, lesson.scenes, lesson.until));
 }
 
 /** Opens a lesson's run. `stopAt` seeks to a step and returns the progress and frame there. */
-export async function lessonStops(lesson: LoadedLesson) {
-  const begun = await initialLessonProgress(lesson);
+export async function lessonStops(scenario: LoadedLesson) {
+  const begun = await initialLessonProgress(scenario);
   const session = new HostedSession({ host: new InlineHost(), datasetByName });
   onTestFinished(() => session.close());
   await session.pause();
-  await session.open(lesson.inputs, lesson.at);
+  await session.open(scenario.inputs, scenario.at);
   const stopAt = async (at: number, step: LessonPhase) => {
-    const course = { ...begun, at, step };
-    await session.seek(present(getStopTime(course), "the instant of a stop"));
-    return { course, frame: await session.pull() };
+    const lessonProgress = { ...begun, sceneIndex: at, step };
+    await session.seek(present(getStopTime(lessonProgress), "the instant of a stop"));
+    return { lessonProgress, frame: await session.pull() };
   };
   return { session, stopAt };
 }

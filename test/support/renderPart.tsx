@@ -77,7 +77,7 @@ export async function renderPart(part: ReactNode, options: RenderOptions = {}) {
     </AppContext>,
   );
   if (options.shows !== "plain")
-    act(() => services.store.setState({ showsMarks: true, sheetOpen: true, footOpen: true }));
+    act(() => services.store.setState({ showsProtocolMarks: true, isPanelOpen: true, isTimelineOpen: true }));
   await emit();
   return { user, session, store: services.store, services, emit };
 }

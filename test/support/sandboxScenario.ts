@@ -4,6 +4,10 @@ import { lessonNamed } from "./lessonStops.ts";
 
 /** The store's `lesson` while the user experiments with a lesson's run. */
 export function createSandboxScenario(): LoadedScenario {
-  const lesson = lessonNamed("just-saved");
-  return { ...lesson, chapter: undefined, within: { lesson, left: createLessonProgress(lesson.chapter, []) } };
+  const scenario = lessonNamed("just-saved");
+  return {
+    ...scenario,
+    lesson: undefined,
+    suspendedLesson: { scenario, progress: createLessonProgress(scenario.lesson, []) },
+  };
 }

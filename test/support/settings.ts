@@ -8,7 +8,7 @@ export async function openSettings(
   { user, store }: { readonly user: UserEvent; readonly store: AppServices["store"] },
   ...titles: readonly string[]
 ): Promise<void> {
-  act(() => store.getState().setPanel("settings"));
+  act(() => store.getState().openPanel("settings"));
   for (const name of titles) {
     const section = within(await screen.findByRole("region", { name }));
     const folded = section.queryByRole("button", { expanded: false });

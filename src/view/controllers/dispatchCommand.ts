@@ -47,12 +47,12 @@ export async function dispatchCommand(
   options: DispatchOptions = {},
 ): Promise<boolean> {
   const { session, store } = services;
-  const { presents, playbackRate, leaveNotice, notify } = store.getState();
-  const isForClass = options.resume === "whenPresenting" && presents && hasLessonText(store.getState());
-  if (isForClass) leaveNotice();
+  const { isPresenting, playbackRate, clearTemporaryNotice, notify } = store.getState();
+  const isForClass = options.resume === "whenPresenting" && isPresenting && hasLessonText(store.getState());
+  if (isForClass) clearTemporaryNotice();
   // A follower that is cut off times out before anyone could send a write by hand.
-  const { sheetOpen, panel } = store.getState();
-  if (command.kind === "cut" && sheetOpen && panel === "write") await session.pause();
+  const { isPanelOpen, panel } = store.getState();
+  if (command.kind === "cut" && isPanelOpen && panel === "write") await session.pause();
   const speed = choosePlaybackRate(services, options);
   // Set the rate first, or the story would briefly offer a button to change it.
   if (speed !== undefined) await session.setPlaybackRate(speed.next);

@@ -6,20 +6,20 @@ import { notifyOnError } from "./notifyOnError.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 
-type DrillPlace = Pick<ViewState, "picture" | "lesson">;
+type DrillPlace = Pick<ViewState, "view" | "scenario">;
 
-export function isDrillShown({ picture }: DrillPlace): boolean {
-  return picture === "drill";
+export function isDrillShown({ view }: DrillPlace): boolean {
+  return view === "drill";
 }
 
 /** True while the stage shows a run that was opened from the table. */
 export function isWatchingDrillRun(state: DrillPlace): boolean {
-  return !isDrillShown(state) && state.lesson?.drillResult !== undefined;
+  return !isDrillShown(state) && state.scenario?.drillResult !== undefined;
 }
 
 /** The run behind the open run from the table. It may itself be a scenario or a lesson. */
 export function findOwnRun({ undoRuns, runBeforeDrill }: ViewState): SavedRun | undefined {
-  return undoRuns.findLast(({ lesson }) => lesson?.drillResult === undefined) ?? runBeforeDrill;
+  return undoRuns.findLast(({ scenario }) => scenario?.drillResult === undefined) ?? runBeforeDrill;
 }
 
 /** If the user has changed the drill's run, Undo brings it back. Merely watching it leaves no undo step. */
@@ -28,10 +28,10 @@ async function restoreOwnRun(services: AppServices): Promise<void> {
   const left = store.getState();
   const own = findOwnRun(left);
   if (own === undefined) return;
-  await replaceRun(services, { ...own, picture: undefined, rate: own.watched?.rate }, "", false);
-  const { lesson, branches, currentBranch } = store.getState();
+  await replaceRun(services, { ...own, view: undefined, rate: own.playback?.rate }, "", false);
+  const { scenario, branches, currentBranch } = store.getState();
   // If the user cancelled, the drill's run is still open.
-  if (lesson !== own.lesson) return;
+  if (scenario !== own.scenario) return;
   store.setState({ notice: undefined, branches: own.siblings ?? branches, currentBranch: own.branch ?? currentBranch });
   if (left.undoRuns.at(-1) === own) store.setState({ undoRuns: left.undoRuns.slice(0, -1) });
   // Opening a run has removed the limit that stops a lesson at its next scene.
@@ -43,7 +43,7 @@ async function restoreOwnRun(services: AppServices): Promise<void> {
 export async function showDrill(services: AppServices): Promise<void> {
   const { store } = services;
   const wasWatching = isWatchingDrillRun(store.getState());
-  store.getState().showPicture("drill");
-  store.getState().leaveNotice();
+  store.getState().openView("drill");
+  store.getState().clearTemporaryNotice();
   if (wasWatching) await restoreOwnRun(services);
 }

@@ -15,10 +15,10 @@ export async function openPreparedRun(services: AppServices, file: unknown, pict
   if (!compiled.ok) throw new Error(`The prepared run cannot be opened: ${compiled.problem}`);
   const { title, config, commands, view } = compiled.value;
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
-  const watched = { rate: REAL_RATE, playing: true };
+  const playback = { rate: REAL_RATE, playing: true };
   await replaceRun(
     services,
-    { inputs, at: view.at, picture, watched },
+    { inputs, at: view.at, view: picture, playback },
     `Started “${title}”. It is an example run, and Undo brings yours back.`,
   );
 }

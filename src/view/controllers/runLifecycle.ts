@@ -39,30 +39,30 @@ import type { AppServices } from "./services.ts";
  * speed. Returns false if the user cancelled.
  */
 async function openSavedRun({ session, store }: AppServices, run: SavedRun, begins: boolean): Promise<boolean> {
-  const { failure, lookBack, lesson, ...now } = store.getState();
-  const isBehindLesson = lesson !== undefined && run.lesson === undefined;
-  const { rate, playing } = (isBehindLesson || begins || run.rate !== undefined ? run.watched : undefined) ?? {
+  const { failure, shownViolation, scenario, ...now } = store.getState();
+  const isBehindLesson = scenario !== undefined && run.scenario === undefined;
+  const { rate, playing } = (isBehindLesson || begins || run.rate !== undefined ? run.playback : undefined) ?? {
     rate: run.rate ?? now.playbackRate,
     playing: now.playing,
   };
   // A puzzle opens paused, at its exact start time.
-  const waits = isPuzzleOpen({ lesson: run.lesson });
+  const waits = isPuzzleOpen({ scenario: run.scenario });
   if (waits) await session.pause();
   if (!(await session.open(run.inputs, run.at))) return false;
   // Notices about the former run are no longer valid.
   store.setState({
-    lesson: run.lesson,
-    hidesLesson: false,
-    lookBack: undefined,
+    scenario: run.scenario,
+    isScenarioCardHidden: false,
+    shownViolation: undefined,
     notice: undefined,
   });
-  const starts = begins && run.lesson !== undefined;
-  await session.setPlaybackRate(starts ? run.lesson.speed : rate);
+  const starts = begins && run.scenario !== undefined;
+  await session.setPlaybackRate(starts ? run.scenario.speed : rate);
   if (waits) return true;
   // A lesson chooses its own view. `showPicture` would judge the view by the former run, until the next frame arrives.
-  if (run.picture !== undefined && run.lesson?.chapter === undefined) store.setState(withViews([run.picture]));
+  if (run.view !== undefined && run.scenario?.lesson === undefined) store.setState(withViews([run.view]));
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
-  await (starts || playing || failure !== undefined || lookBack?.wasPlaying ? session.play() : session.pause());
+  await (starts || playing || failure !== undefined || shownViolation?.wasPlaying ? session.play() : session.pause());
   return true;
 }
 
@@ -87,13 +87,13 @@ async function openRewrittenRun(services: AppServices, rewrite: RunRewriter): Pr
   const { inputs: before, at: now } = await session.inputs();
   const rewritten = rewrite(before, now);
   if (rewritten === undefined) return;
-  const { lesson, currentBranch, noteCommandGiven, notify } = store.getState();
+  const { scenario, currentBranch, recordChange, notify } = store.getState();
   if (typeof rewritten === "string") return notify(rewritten);
-  if (isPuzzleOpen({ lesson })) return notify("That would start a new run, which is not allowed in a puzzle.");
+  if (isPuzzleOpen({ scenario })) return notify("That would start a new run, which is not allowed in a puzzle.");
   const { inputs, at = now, says, afterwards, ...change } = rewritten;
   const seen = frames.own?.travelled.end ?? now;
-  if (!(await openSavedRun(services, { inputs, at, lesson }, false))) return;
-  noteCommandGiven({ before, at: now, end: later(seen, now), ...change });
+  if (!(await openSavedRun(services, { inputs, at, scenario }, false))) return;
+  recordChange({ before, at: now, end: later(seen, now), ...change });
   notify(says(currentBranch.name), "undo");
   await afterwards?.();
 }
@@ -116,11 +116,11 @@ export async function rewriteRun(
  * is used.
  */
 async function captureOpenRun({ session, store }: AppServices): Promise<SavedRun> {
-  const { lookBack, lesson, playbackRate: rate, playing } = store.getState();
+  const { shownViolation, scenario, playbackRate: rate, playing } = store.getState();
   const open = await session.inputs();
   // Viewing a violation does not count as pausing.
-  const watched = { rate, playing: playing || lookBack?.wasPlaying === true };
-  return { inputs: open.inputs, at: lookBack?.from ?? open.at, lesson, watched };
+  const playback = { rate, playing: playing || shownViolation?.wasPlaying === true };
+  return { inputs: open.inputs, at: shownViolation?.from ?? open.at, scenario, playback };
 }
 
 function handsOver({ command }: TimedCommand): boolean {
@@ -171,8 +171,8 @@ export async function restartWithConfig(
   const told = await resizeScenario(services, replicaCount);
   const { inputs, at } = told ?? { inputs: createPatchedRun(config, { replicaCount }), at: INITIAL_PLAYHEAD_TIME };
   const changed = { ...inputs, config: change(inputs.config) };
-  const lesson = told?.lesson && { ...told.lesson, inputs: changed };
-  await replaceRun(services, { inputs: changed, at, lesson }, "Started a new run.");
+  const scenario = told?.scenario && { ...told.scenario, inputs: changed };
+  await replaceRun(services, { inputs: changed, at, scenario }, "Started a new run.");
 }
 
 /** The scenario of the open run with another number of replicas; undefined if the run has none. */
@@ -181,13 +181,13 @@ async function resizeScenario({ session, store }: AppServices, replicaCount: num
   const story = keepOnlyScripted(open.inputs);
   if (story.commands.length === 0) return undefined;
   const inputs = resizeScriptedRun(story, replicaCount);
-  const { lesson } = store.getState();
-  const at = lesson?.at ?? INITIAL_PLAYHEAD_TIME;
+  const { scenario } = store.getState();
+  const at = scenario?.at ?? INITIAL_PLAYHEAD_TIME;
   return {
     sentence: describeResizedRestart(replicaCount),
     inputs,
     at,
-    lesson: isPuzzleOpen({ lesson }) ? undefined : lesson && { ...lesson, inputs },
+    scenario: isPuzzleOpen({ scenario }) ? undefined : scenario && { ...scenario, inputs },
   };
 }
 
@@ -199,23 +199,23 @@ export async function startRun(services: AppServices, inputs: RunInputs, at: Mic
 /** Opens a lesson or scenario as an undoable step, at its start or at `place`. */
 export async function startLesson(
   services: AppServices,
-  lesson: LoadedScenario,
-  place: SavedRun = lesson,
+  scenario: LoadedScenario,
+  place: SavedRun = scenario,
 ): Promise<void> {
   const { inputs, at } = place;
-  await replaceRun(services, { inputs, at, lesson }, `Started “${lesson.title}”. Your run is kept.`);
+  await replaceRun(services, { inputs, at, scenario }, `Started “${scenario.title}”. Your run is kept.`);
 }
 
 /** The run and playback rate of a first visit. */
 const DEFAULT_RUN: SavedRun = {
   inputs: createRunInputs(firstPageRun(FIRST_SEED)),
   at: INITIAL_PLAYHEAD_TIME,
-  watched: { rate: SLOW_RATE, playing: true },
+  playback: { rate: SLOW_RATE, playing: true },
 };
 
 /** Opens the default three-replica run as an undoable step. */
 export async function startDefaultRun(services: AppServices): Promise<void> {
-  await replaceRun(services, { ...DEFAULT_RUN, picture: "stage" }, "The cluster was reset to three replicas.");
+  await replaceRun(services, { ...DEFAULT_RUN, view: "stage" }, "The cluster was reset to three replicas.");
 }
 
 /**
@@ -224,16 +224,18 @@ export async function startDefaultRun(services: AppServices): Promise<void> {
  */
 export async function leaveLessons(services: AppServices): Promise<void> {
   const { store } = services;
-  const { undoRuns, lesson, ownLesson } = store.getState();
-  const isTried = ownLesson !== undefined && lesson?.name === ownLesson.id;
-  const own = undoRuns.findLast((saved) => (isTried ? saved.lesson?.name !== lesson.name : saved.lesson === undefined));
+  const { undoRuns, scenario, lessonDraft } = store.getState();
+  const isTried = lessonDraft !== undefined && scenario?.name === lessonDraft.id;
+  const own = undoRuns.findLast((saved) =>
+    isTried ? saved.scenario?.name !== scenario.name : saved.scenario === undefined,
+  );
   await replaceRun(
     services,
     own ?? DEFAULT_RUN,
     own === undefined ? "This is the default cluster." : "Your cluster is back as you left it.",
   );
   // If the user cancelled, the lesson is still open.
-  if (store.getState().lesson !== own?.lesson) return;
+  if (store.getState().scenario !== own?.scenario) return;
   if (own?.siblings !== undefined) {
     store.setState({ branches: own.siblings, currentBranch: own.branch ?? store.getState().currentBranch });
   }
@@ -249,10 +251,10 @@ export async function leaveLessons(services: AppServices): Promise<void> {
 export async function replaceRun(services: AppServices, run: SavedRun, notice: string, begins = true): Promise<void> {
   const { store } = services;
   const begin = async () => {
-    const left = { ...(await captureOpenRun(services)), picture: run.picture && store.getState().picture };
+    const left = { ...(await captureOpenRun(services)), view: run.view && store.getState().view };
     if (!(await openSavedRun(services, run, begins))) return;
     // Undo restores the speed too, if the new run has its own.
-    store.getState().rememberRun(run.watched === undefined ? left : { ...left, rate: left.watched?.rate });
+    store.getState().recordRunOpened(run.playback === undefined ? left : { ...left, rate: left.playback?.rate });
     // The puzzle panel shows its own status.
     if (!isPuzzleOpen(store.getState())) store.getState().notify(notice, "undo");
   };
@@ -267,10 +269,10 @@ export async function confirmNewRun(services: AppServices, change: RunProposal):
 
 /** Restarts the run with the same seed, configuration and script, but without the user's commands. */
 export async function restartRun(services: AppServices): Promise<void> {
-  const { lesson } = services.store.getState();
-  if (lesson !== undefined) {
-    const { inputs, at } = lesson;
-    await replaceRun(services, { inputs, at, lesson }, `“${lesson.title}” again, seed ${inputs.config.seed}.`);
+  const { scenario } = services.store.getState();
+  if (scenario !== undefined) {
+    const { inputs, at } = scenario;
+    await replaceRun(services, { inputs, at, scenario }, `“${scenario.title}” again, seed ${inputs.config.seed}.`);
     return;
   }
   const open = await notifyOnError(services, () => services.session.inputs());
@@ -295,11 +297,11 @@ async function restoreRun(
   const { store } = services;
   await notifyOnError(services, async () => {
     const current = await captureOpenRun(services);
-    const picture = saved.picture && store.getState().picture;
-    const rate = saved.rate === undefined ? undefined : current.watched?.rate;
+    const view = saved.view && store.getState().view;
+    const rate = saved.rate === undefined ? undefined : current.playback?.rate;
     if (!(await openSavedRun(services, saved, false))) return;
     // The play/pause state is restored only for runs that saved it.
-    note({ ...current, rate, picture, watched: saved.watched && current.watched });
+    note({ ...current, rate, view, playback: saved.playback && current.playback });
     store.getState().notify(text, offers);
   });
 }
@@ -309,7 +311,7 @@ export async function switchBranch(services: AppServices, target: Branch): Promi
   const { store } = services;
   const enter = async () => {
     const left = await captureOpenRun(services);
-    if (!(await openSavedRun(services, { ...target, lesson: left.lesson }, false))) return;
+    if (!(await openSavedRun(services, { ...target, scenario: left.scenario }, false))) return;
     store.getState().enterBranch(target, left);
     store.getState().notify(`Switched to “${target.name}” at ${formatClock(target.at)}.`, "undo");
   };
@@ -333,18 +335,18 @@ export async function endScript(services: AppServices): Promise<void> {
 /** Undoes the last command, branch switch or opening of a run. */
 export async function undoRun(services: AppServices): Promise<void> {
   await queueRunChange(services, async () => {
-    const { undoRuns, takeUndo } = services.store.getState();
+    const { undoRuns, recordUndo } = services.store.getState();
     const saved = undoRuns.at(-1);
     if (saved !== undefined)
-      await restoreRun(services, saved, takeUndo, "Undone: the run is as it was before.", "redo");
+      await restoreRun(services, saved, recordUndo, "Undone: the run is as it was before.", "redo");
   });
 }
 
 /** Repeats the step that was undone last. */
 export async function redoRun(services: AppServices): Promise<void> {
   await queueRunChange(services, async () => {
-    const { redoRuns, takeRedo } = services.store.getState();
+    const { redoRuns, recordRedo } = services.store.getState();
     const saved = redoRuns.at(-1);
-    if (saved !== undefined) await restoreRun(services, saved, takeRedo, "Redone.", "undo");
+    if (saved !== undefined) await restoreRun(services, saved, recordRedo, "Redone.", "undo");
   });
 }

@@ -42,9 +42,9 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
     case "open":
       return store.getState().openDialog({ kind: action.dialog });
     case "compareRules":
-      return store.getState().showPicture("rules");
+      return store.getState().openView("rules");
     case "showDiagram":
-      return store.getState().showPicture(action.diagram);
+      return store.getState().openView(action.diagram);
     case "writeTwice":
       return await (await import("./leaderless/conflictDemo.ts")).writeTwice(services);
     case "showShard":

@@ -53,7 +53,7 @@ async function sendAndRecord(
     .find(Boolean);
   if (limitError !== undefined) return { taken: false, problem: { field: "replicaId", message: limitError } };
   const { inputs: before, at: now } = await session.inputs();
-  const puzzle = shown.lesson?.puzzle;
+  const puzzle = shown.scenario?.puzzle;
   const moves = [placed, ...others].map((one) => ({ at: now, ...one }));
   const foul =
     puzzle && (await import("../../model/protocol/lessons/puzzleMoves.ts")).validateNextMove(before, moves, puzzle);
@@ -67,12 +67,12 @@ async function sendAndRecord(
     const also = await session.command(next.command, next.shard);
     if (!also.taken) return also;
   }
-  const { lanes, currentBranch, noteCommandGiven } = store.getState();
+  const { lanes, currentBranch, recordChange } = store.getState();
   const given = { before, at, end, name: name ?? formatRoutedCommandName(shown, placed, at, lanes), rate };
-  noteCommandGiven(given);
+  recordChange(given);
   // A search after this time belongs to the abandoned future.
   store.setState(({ search }) => ({
-    lookBack: undefined,
+    shownViolation: undefined,
     search: search.sent !== undefined && search.sent.at > at ? { ...search, sent: undefined } : search,
   }));
   notifyAfterCommand(services, given, currentBranch.name, says);
@@ -86,7 +86,7 @@ function notifyAfterCommand(
   left: string,
   says: string | undefined,
 ): void {
-  const { notify, scriptToldIn } = store.getState();
+  const { notify, scriptNoticeRunId } = store.getState();
   // In a puzzle the script cannot be ended and every move changes the run, so neither notification is useful.
   if (isPuzzleOpen(store.getState())) return;
   const goesOn = given.before.commands.some((timed) => timed.script === true && timed.at > given.at);
@@ -103,7 +103,7 @@ function notifyAfterCommand(
     return;
   }
   const runId = frames.latest?.runId;
-  if (!goesOn || runId === scriptToldIn) return;
-  store.setState({ scriptToldIn: runId });
+  if (!goesOn || runId === scriptNoticeRunId) return;
+  store.setState({ scriptNoticeRunId: runId });
   notify("Scripted events will continue.", "endScript");
 }

@@ -17,18 +17,18 @@ import type { AppServices } from "./services.ts";
  */
 export function listUserViews(state: ViewState): readonly MainViewName[] {
   if (state.requestedViews?.length) return state.requestedViews;
-  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  const views = listOpenViews(state).filter((picture) => picture !== progress?.chapter.scenes[progress.at]?.picture);
+  const progress = selectLessonProgress(state) ?? state.scenario?.suspendedLesson?.progress;
+  const views = listOpenViews(state).filter((view) => view !== progress?.lesson.scenes[progress.sceneIndex]?.picture);
   return isWatchingDrillRun(state) ? ["drill", ...views] : views;
 }
 
 /** Returns from Compare or the drill to the last view of the open run. */
 export function closePageViews({ store }: Pick<AppServices, "store">): void {
   const state = store.getState();
-  if (!isPageView(state.picture)) return;
+  if (!isPageView(state.view)) return;
   store.setState(
     withViews(
-      state.coveredViews.filter((picture) => !isPageView(picture)),
+      state.coveredViews.filter((view) => !isPageView(view)),
       state,
     ),
   );
@@ -36,8 +36,8 @@ export function closePageViews({ store }: Pick<AppServices, "store">): void {
 
 /** Opens the embedding map with the current search on two replicas. */
 export function showSearchPair({ store }: Pick<AppServices, "store">, mapPair: ReplicaPair): void {
-  store.getState().showPicture("map");
-  if (store.getState().picture === "map") store.setState({ mapPair });
+  store.getState().openView("map");
+  if (store.getState().view === "map") store.setState({ mapPair });
 }
 
 /** The replica whose results the search panel shows. Undefined if they are merged from several shards. */
@@ -53,9 +53,9 @@ function findShownReplica({ store, frames }: Pick<AppServices, "store" | "frames
 /** Opens the map of the replica that the search panel shows, and marks one result of the query on it. */
 export function showOnMap(services: Pick<AppServices, "store" | "frames">, itemId: string): void {
   const { store } = services;
-  store.getState().showPicture("map");
-  const { picture, query } = store.getState();
-  if (picture !== "map") return;
+  store.getState().openView("map");
+  const { view, query } = store.getState();
+  if (view !== "map") return;
   store.setState({
     mapPair: undefined,
     mapReplica: findShownReplica(services),

@@ -49,7 +49,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   const result = selectDrillResult(state);
   if (result === undefined || state.failure !== undefined) return story;
   const { moments, outage, headline, cause, writesEndAt = Infinity, agreesAt = Infinity } = result;
-  const { virtualNow: now, lesson } = state;
+  const { virtualNow: now, scenario } = state;
   const leavesShard = story.step?.action.kind === "showShard" && story.step.action.shard === undefined;
   const link = leavesShard && story.step ? { more: story.step } : {};
   const next = moments.find(({ at }) => at > now);
@@ -61,7 +61,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   const isOfSearch = isPreviewShown(state);
   if (next === undefined) {
     const conclusion = story.namesRemedy && result.wrongAnswer === undefined ? story.reason : cause;
-    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (conclusion ?? lesson?.about ?? "");
+    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (conclusion ?? scenario?.about ?? "");
     return { sentence: headline, reason, ...link, step };
   }
   if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };

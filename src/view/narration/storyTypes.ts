@@ -120,7 +120,7 @@ export type StoryState = Pick<
   | "searches"
   | "embedding"
   | "conflict"
-  | "seenConflict"
+  | "seenConflictAt"
   | "playing"
   | "playbackRate"
   | "gameDay"

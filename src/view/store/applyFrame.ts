@@ -246,21 +246,19 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: 
  */
 function closeUnavailableViews(before: ViewState, frame: Frame, shard: number | undefined): Partial<UiState> {
   const open = listOpenViews(before);
-  const isAvailable = (picture: MainViewName): boolean =>
-    (picture === before.picture && isDiagramName(picture)) || whyViewUnavailable(frame, picture) === undefined;
-  const kept = open.filter(
-    (picture) => isAvailable(picture) && !(frame.sharded && shard === undefined && isShardView(picture)),
-  );
+  const isAvailable = (view: MainViewName): boolean =>
+    (view === before.view && isDiagramName(view)) || whyViewUnavailable(frame, view) === undefined;
+  const kept = open.filter((view) => isAvailable(view) && !(frame.sharded && shard === undefined && isShardView(view)));
   return kept.length === open.length ? {} : withViews(kept, before);
 }
 
 /** A shard stays open for its view, followed item or inspector if the new run has that shard, as after an undo. */
 function findKeptShard(before: ViewState, { sharded }: Frame): number | undefined {
-  const { shard, picture, lesson, opensLesson, isFollowing } = before;
+  const { shard, view, scenario, loadingScenario, isFollowing } = before;
   const isKept =
-    (isShardView(picture) || isFollowing || selectInspected(before) !== undefined) &&
-    lesson?.chapter === undefined &&
-    opensLesson === undefined;
+    (isShardView(view) || isFollowing || selectInspected(before) !== undefined) &&
+    scenario?.lesson === undefined &&
+    loadingScenario === undefined;
   return isKept && shard !== undefined && shard === sharded?.shown ? shard : undefined;
 }
 
@@ -270,8 +268,8 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
   return {
     selection: undefined,
-    supposed: undefined,
-    hovered: undefined,
+    previewedChange: undefined,
+    hoveredReplica: undefined,
     hoveredMessage: undefined,
     comparison: undefined,
     pointedItem: undefined,

@@ -12,6 +12,6 @@ export function isNarratedDiagram(picture: string | undefined): boolean {
 
 /** False in lessons and puzzles, which have their own text. */
 export function hasDiagramStory(state: ViewState): boolean {
-  if (!isNarratedDiagram(state.picture) || state.opensLesson !== undefined) return false;
+  if (!isNarratedDiagram(state.view) || state.loadingScenario !== undefined) return false;
   return !isLessonOpen(state) && !isExploringLesson(state) && !isPuzzleOpen(state);
 }

@@ -61,7 +61,7 @@ export interface DrillResult {
 }
 
 interface Run {
-  readonly lesson?: { readonly drillResult?: DrillResult | undefined } | undefined;
+  readonly scenario?: { readonly drillResult?: DrillResult | undefined } | undefined;
 }
 
 export interface RunWithHistory extends Run {
@@ -72,9 +72,9 @@ export interface RunWithHistory extends Run {
  * The drill's result, for as long as it describes the run on the stage. Every change to the run, even a restart with
  * other settings, leaves an undo step with the same result.
  */
-export function selectDrillResult({ lesson, undoRuns }: RunWithHistory): DrillResult | undefined {
-  const result = lesson?.drillResult;
-  return undoRuns.at(-1)?.lesson?.drillResult === result ? undefined : result;
+export function selectDrillResult({ scenario, undoRuns }: RunWithHistory): DrillResult | undefined {
+  const result = scenario?.drillResult;
+  return undoRuns.at(-1)?.scenario?.drillResult === result ? undefined : result;
 }
 
 /** The wrong answer, while the run stands at its time. */

@@ -22,7 +22,7 @@ export interface CompareChoices {
 
 export interface OpenViews {
   /** The view that is shown. */
-  readonly picture: MainViewName;
+  readonly view: MainViewName;
   /** The views below it, the oldest first. The stage is below them all, and is not listed. */
   readonly coveredViews: readonly MainViewName[];
   /**
@@ -45,8 +45,8 @@ export interface OpenViews {
 }
 
 /** The oldest first, and without the stage. */
-export function listOpenViews({ picture, coveredViews }: OpenViews): readonly MainViewName[] {
-  return picture === "stage" ? [] : [...coveredViews, picture];
+export function listOpenViews({ view, coveredViews }: OpenViews): readonly MainViewName[] {
+  return view === "stage" ? [] : [...coveredViews, view];
 }
 
 type ViewsAndShard = OpenViews & ShardSelection;
@@ -58,10 +58,10 @@ type ViewsAndShard = OpenViews & ShardSelection;
 export function withViews(pictures: readonly MainViewName[], before?: ViewsAndShard): OpenViews & ShardOpening {
   const kept = (name: ViewName): OpenViews | undefined =>
     pictures.map(getViewName).includes(name) ? before : undefined;
-  const features = pictures.map((picture) => VIEWS[getViewName(picture)].feature);
+  const features = pictures.map((view) => VIEWS[getViewName(view)].feature);
   return {
     ...(before && openShardFor(before, features)),
-    picture: pictures.at(-1) ?? "stage",
+    view: pictures.at(-1) ?? "stage",
     coveredViews: pictures.slice(0, -1),
     requestedViews: before?.requestedViews && [],
     why: kept("spacetime")?.why,
@@ -75,7 +75,7 @@ export function withViews(pictures: readonly MainViewName[], before?: ViewsAndSh
 }
 
 /** A view that is already open moves to the top. Showing the stage closes every view. */
-export function withViewOnTop(picture: MainViewName, before: ViewsAndShard): ReturnType<typeof withViews> {
-  const others = listOpenViews(before).filter((open) => getViewName(open) !== getViewName(picture));
-  return withViews(picture === "stage" ? [] : [...others, picture], before);
+export function withViewOnTop(view: MainViewName, before: ViewsAndShard): ReturnType<typeof withViews> {
+  const others = listOpenViews(before).filter((open) => getViewName(open) !== getViewName(view));
+  return withViews(view === "stage" ? [] : [...others, view], before);
 }

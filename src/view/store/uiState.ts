@@ -49,7 +49,7 @@ export interface RunProposal {
   readonly sentence: string;
   readonly inputs: RunInputs;
   readonly at: Micros;
-  readonly lesson?: LoadedScenario | undefined;
+  readonly scenario?: LoadedScenario | undefined;
 }
 
 /** A scenario that is ready to play. It may be a plain scenario, a guided lesson or a puzzle. */
@@ -63,13 +63,13 @@ export interface LoadedScenario {
   /** Playback speed in virtual seconds per real second. */
   readonly speed: number;
   /** Scenes of a lesson with questions; absent for other scenarios. */
-  readonly chapter?: GuidedLesson | undefined;
+  readonly lesson?: GuidedLesson | undefined;
   /** The goal and the rules of a puzzle; absent for other scenarios. */
   readonly puzzle?: Puzzle | undefined;
   /** Present only in a run that was opened from the failover drill. */
   readonly drillResult?: DrillResult | undefined;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
-  readonly within?: { readonly lesson: LoadedScenario; readonly left: LessonProgress } | undefined;
+  readonly suspendedLesson?: { readonly scenario: LoadedScenario; readonly progress: LessonProgress } | undefined;
 }
 
 /** Set while the run is rewound to just after a guarantee was violated. */
@@ -176,26 +176,26 @@ export interface SavedRun {
   readonly branch?: BranchName | undefined;
   /** The other branches of the run, if another run was opened instead of it. */
   readonly siblings?: readonly Branch[] | undefined;
-  readonly lesson?: LoadedScenario | undefined;
+  readonly scenario?: LoadedScenario | undefined;
   /** Playback speed, and whether the run was playing, before a lesson was opened. */
-  readonly watched?: { readonly rate: number; readonly playing: boolean } | undefined;
+  readonly playback?: { readonly rate: number; readonly playing: boolean } | undefined;
   /** Playback speed that undo restores together with the run, if the later change set another one. */
   readonly rate?: number | undefined;
   /** The view that opens with the run. By default the current view stays. */
-  readonly picture?: MainViewName | undefined;
+  readonly view?: MainViewName | undefined;
 }
 
 export interface UiState extends OpenViews {
   readonly selection: Selection | undefined;
   /** The replica under the pointer or with the focus, whose card shows all details. */
-  readonly hovered: ReplicaId | undefined;
+  readonly hoveredReplica: ReplicaId | undefined;
   /** The message under the pointer, which the stage and the space-time diagram both highlight. */
   readonly hoveredMessage: number | undefined;
   readonly panel: PanelName | "partition" | "inspector";
   /** What the inspector shows while it is the open panel. */
   readonly inspected: InspectionTarget | undefined;
   /** What the side panel returns to when the partition form or the inspector closes. */
-  readonly coveredPanel: { readonly panel: PanelName; readonly sheetOpen: boolean };
+  readonly coveredPanel: { readonly panel: PanelName; readonly isPanelOpen: boolean };
   /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
   readonly drillLink: string | undefined;
   /** The run that the drill's latest run replaced, in case it drops out of the limited undo history. */
@@ -204,25 +204,25 @@ export interface UiState extends OpenViews {
   readonly shard: number | undefined;
   /** The preview of `answeredQuery` across all shards, while the search panel or the map shows it. */
   readonly shardPreview: ShardPreview | undefined;
-  readonly supposed: HypotheticalChange | undefined;
+  readonly previewedChange: HypotheticalChange | undefined;
   /** Functions that close the open menus, lists and dialogs, the topmost last. */
   readonly overlays: readonly (() => void)[];
   /** True while the side panel is open. */
-  readonly sheetOpen: boolean;
+  readonly isPanelOpen: boolean;
   /** True while the timeline is expanded to show lanes, speeds and branches. */
-  readonly footOpen: boolean;
+  readonly isTimelineOpen: boolean;
   /** True if the drawing includes protocol marks, such as commit positions and election timers. */
-  readonly showsMarks: boolean;
+  readonly showsProtocolMarks: boolean;
   /** True once the user has dismissed the suggested next steps. The story then only narrates. */
-  readonly endsSteps: boolean;
+  readonly areSuggestionsDismissed: boolean;
   /** The visible story, for screen readers and exported images. */
   readonly shownStory: ShownStory | undefined;
   /** Set while a result's page shows its vectors. */
   readonly resultStory?: ResultStory | undefined;
   /** The heal time of the last conflict whose outcome the user has viewed. The story then moves on. */
-  readonly seenConflict: Micros | undefined;
+  readonly seenConflictAt: Micros | undefined;
   /** True when single letters work as keyboard shortcuts. Otherwise only combinations with Ctrl or Cmd work. */
-  readonly singleKeys: boolean;
+  readonly hasSingleKeyShortcuts: boolean;
   readonly theme: ThemeChoice;
   readonly appliedTheme: AppliedTheme;
   readonly dialog: OpenDialog | undefined;
@@ -235,7 +235,7 @@ export interface UiState extends OpenViews {
   /** The number of results that the user wants. Defaults to the workload's k. */
   readonly searchK: number | undefined;
   /** True when the table of answers shows only rows in which some replica is wrong. */
-  readonly onlyDifferences: boolean;
+  readonly showsOnlyDifferences: boolean;
   /** The item under the pointer or with the focus, in a list or on the map. */
   readonly pointedItem: string | undefined;
   /** The item of the Write panel and the History view. */
@@ -245,45 +245,45 @@ export interface UiState extends OpenViews {
   /** The client of the Write panel. It may be a client of an earlier run. */
   readonly chosenClient: ClientId | undefined;
   /** Counter that increases when the search field should get the focus. The field resets it. */
-  readonly searchFocus: number;
+  readonly searchFocusRequests: number;
   /** True until the settings panel has displayed the selected link and has moved the focus there. */
-  readonly wantsLink: boolean;
+  readonly shouldFocusLink: boolean;
   /** The label of a field or section that the settings panel has yet to focus. */
   readonly settingToFocus: string | undefined;
   /** True when the feed also shows routine events such as acknowledgements and answers. */
-  readonly showsRoutine: boolean;
+  readonly showsRoutineEvents: boolean;
   readonly notice: Notice | undefined;
   /** Id of the run in which a notice has already said that the script continues. */
-  readonly scriptToldIn: number | undefined;
+  readonly scriptNoticeRunId: number | undefined;
   /** The lesson that is being played. `hidesLesson` hides its card. */
-  readonly lesson: LoadedScenario | undefined;
-  readonly hidesLesson: boolean;
+  readonly scenario: LoadedScenario | undefined;
+  readonly isScenarioCardHidden: boolean;
   /** The progress of the most recently started lesson. Valid only while that lesson is open. */
-  readonly course: LessonProgress | undefined;
+  readonly lessonProgress: LessonProgress | undefined;
   /** The name of the suggested lecture that Next lesson follows. Undefined follows the catalog. */
   readonly followedLecture: string | undefined;
   /** The active what-if controls. */
-  readonly dragging: WhatIfState | undefined;
+  readonly whatIf: WhatIfState | undefined;
   /** True while a lesson's text waits for its view's code or data to load. */
-  readonly awaitsPicture: boolean;
+  readonly isAwaitingView: boolean;
   /** The lesson that is being opened. Until it is ready, the page shows the previous run. */
-  readonly opensLesson: LoadedScenario | undefined;
+  readonly loadingScenario: LoadedScenario | undefined;
   /** The lesson being edited. It survives closing the editor. */
-  readonly ownLesson: LessonDraft | undefined;
+  readonly lessonDraft: LessonDraft | undefined;
   /** True while the page is presented to a class. */
-  readonly presents: boolean;
+  readonly isPresenting: boolean;
   /** The lecture's state. It outlives `presents`, so that leaving presenter mode by accident does not lose votes. */
-  readonly presenting: Lecture | undefined;
-  readonly lookBack: ViolationView | undefined;
+  readonly lecture: Lecture | undefined;
+  readonly shownViolation: ViolationView | undefined;
   /** True if the run was playing when the user rewound from its latest time. */
-  readonly leftPlaying: boolean;
+  readonly wasPlayingBeforeRewind: boolean;
   /** Incremented to turn the clock into a field for entering a time. */
-  readonly clockFocus: number;
+  readonly clockFocusRequests: number;
   /** Branches of this run, without the open one. */
   readonly branches: readonly Branch[];
   readonly currentBranch: BranchName;
   /** The highest id that a branch has had. */
-  readonly branchesMade: number;
+  readonly lastBranchId: number;
   readonly undoRuns: readonly SavedRun[];
   readonly redoRuns: readonly SavedRun[];
 }
@@ -299,25 +299,25 @@ export const EMPTY_QUERY: SearchQuery = {
 /** The state of the page when it opens, before stored choices are applied. */
 export const INITIAL_UI_STATE: UiState = {
   selection: undefined,
-  hovered: undefined,
+  hoveredReplica: undefined,
   hoveredMessage: undefined,
   panel: "search",
   inspected: undefined,
-  coveredPanel: { panel: "search", sheetOpen: false },
+  coveredPanel: { panel: "search", isPanelOpen: false },
   ...withViews([]),
   drillLink: undefined,
   runBeforeDrill: undefined,
   shard: undefined,
   shardPreview: undefined,
-  supposed: undefined,
+  previewedChange: undefined,
   overlays: [],
-  sheetOpen: false,
-  footOpen: false,
-  showsMarks: false,
-  endsSteps: false,
+  isPanelOpen: false,
+  isTimelineOpen: false,
+  showsProtocolMarks: false,
+  areSuggestionsDismissed: false,
   shownStory: undefined,
-  seenConflict: undefined,
-  singleKeys: true,
+  seenConflictAt: undefined,
+  hasSingleKeyShortcuts: true,
   theme: "system",
   appliedTheme: "light",
   dialog: undefined,
@@ -326,33 +326,33 @@ export const INITIAL_UI_STATE: UiState = {
   comparison: undefined,
   answeredQuery: EMPTY_QUERY,
   searchK: undefined,
-  onlyDifferences: false,
+  showsOnlyDifferences: false,
   pointedItem: undefined,
   chosenItem: undefined,
   isFollowing: false,
   chosenClient: undefined,
-  searchFocus: 0,
-  wantsLink: false,
+  searchFocusRequests: 0,
+  shouldFocusLink: false,
   settingToFocus: undefined,
-  showsRoutine: false,
+  showsRoutineEvents: false,
   notice: undefined,
-  scriptToldIn: undefined,
-  lesson: undefined,
-  hidesLesson: false,
-  course: undefined,
+  scriptNoticeRunId: undefined,
+  scenario: undefined,
+  isScenarioCardHidden: false,
+  lessonProgress: undefined,
   followedLecture: undefined,
-  dragging: undefined,
-  awaitsPicture: false,
-  ownLesson: undefined,
-  opensLesson: undefined,
-  presents: false,
-  presenting: undefined,
-  lookBack: undefined,
-  leftPlaying: false,
-  clockFocus: 0,
+  whatIf: undefined,
+  isAwaitingView: false,
+  lessonDraft: undefined,
+  loadingScenario: undefined,
+  isPresenting: false,
+  lecture: undefined,
+  shownViolation: undefined,
+  wasPlayingBeforeRewind: false,
+  clockFocusRequests: 0,
   branches: [],
   currentBranch: FIRST_BRANCH,
-  branchesMade: FIRST_BRANCH.id,
+  lastBranchId: FIRST_BRANCH.id,
   undoRuns: [],
   redoRuns: [],
 };

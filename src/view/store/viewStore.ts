@@ -42,10 +42,10 @@ interface ViewActions {
   readonly hover: (replicaId: ReplicaId | undefined) => void;
   readonly hoverMessage: (flight: number | undefined) => void;
   /** Opens a side panel. */
-  readonly setPanel: (panel: PanelName) => void;
+  readonly openPanel: (panel: PanelName) => void;
   readonly closePanel: () => void;
   /** Opens a view above the others. If the run does not support it, a notice says why. */
-  readonly showPicture: (picture: MainViewName) => void;
+  readonly openView: (view: MainViewName) => void;
   /** Closes the view that is shown, and uncovers the previous view. */
   readonly closeView: () => void;
   /** Shows one shard in the open view and in the panels. Undefined returns to the overview of all shards. */
@@ -60,21 +60,21 @@ interface ViewActions {
   /** Opens the Write panel, and a shard if none is open. */
   readonly openWritePanel: () => void;
   /** Opens the settings of the link for the direction from `from` to `to`. */
-  readonly tuneLink: (from: Address, to: Address) => void;
+  readonly openLinkSettings: (from: Address, to: Address) => void;
   readonly notify: (text: string, offers?: Notice["offers"]) => void;
   /** Shows a message that stays until it is dismissed or replaced. */
-  readonly notifyToStay: (text: string) => void;
+  readonly notifyUntilDismissed: (text: string) => void;
   readonly dismissNotice: () => void;
   /** Clears a temporary notification after seeking or switching runs, because it no longer applies. */
-  readonly leaveNotice: () => void;
+  readonly clearTemporaryNotice: () => void;
   /** Records a change for undo, saving any replaced future as a branch. */
-  readonly noteCommandGiven: (given: UndoableChange) => void;
+  readonly recordChange: (given: UndoableChange) => void;
   /** Records that another run was opened instead of `left`, to which undo can return. */
-  readonly rememberRun: (left: SavedRun) => void;
+  readonly recordRunOpened: (left: SavedRun) => void;
   readonly enterBranch: (target: Branch, left: SavedRun) => void;
   /** Records that the last step was undone. `left` is the run that was open until then. */
-  readonly takeUndo: (left: SavedRun) => void;
-  readonly takeRedo: (left: SavedRun) => void;
+  readonly recordUndo: (left: SavedRun) => void;
+  readonly recordRedo: (left: SavedRun) => void;
   readonly renameBranch: (id: number, name: string) => void;
   readonly dropBranch: (id: number) => void;
   /** Replaces the branches with the branches of a run from a link, a file or an earlier visit. */
@@ -111,7 +111,7 @@ function withUndoNoticeCleared(after: (state: ViewState) => Partial<UiState>): (
 /** The state with another shard open. Selections belong to a shard, and the overview closes the views of a shard. */
 function withShard(state: ViewState, shard: number | undefined): ViewState {
   if (shard === state.shard || state.sharded === undefined) return state;
-  const views = listOpenViews(state).filter((picture) => !isShardView(picture));
+  const views = listOpenViews(state).filter((view) => !isShardView(view));
   return {
     ...state,
     ...(shard === undefined && withViews(views, state)),
@@ -127,8 +127,7 @@ function withShard(state: ViewState, shard: number | undefined): ViewState {
 }
 
 function withWhy(state: ViewState, why: WhyQuestion): ViewState {
-  const view =
-    getViewName(state.picture) === "spacetime" ? {} : { ...withViewOnTop("both", state), isOpenedByWhy: true };
+  const view = getViewName(state.view) === "spacetime" ? {} : { ...withViewOnTop("both", state), isOpenedByWhy: true };
   return { ...state, ...view, why, dialog: undefined };
 }
 
@@ -136,7 +135,7 @@ function createActions(set: SetState): ViewActions {
   return {
     select: (selection) =>
       set({ selection, ...(selection?.kind === "client" && { chosenClient: selection.clientId }) }),
-    hover: (hovered) => set({ hovered }),
+    hover: (hovered) => set({ hoveredReplica: hovered }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
     openDialog: (dialog) =>
       set(
@@ -147,16 +146,16 @@ function createActions(set: SetState): ViewActions {
       ),
     closeDialog: () => set({ dialog: undefined }),
     notify: (text, offers) => set(showNotice({ text, offers, stays: false })),
-    notifyToStay: (text) => set(showNotice({ text, offers: undefined, stays: true })),
+    notifyUntilDismissed: (text) => set(showNotice({ text, offers: undefined, stays: true })),
     dismissNotice: () => set({ notice: undefined }),
-    leaveNotice: () => set(({ notice }) => (notice?.stays === true ? {} : { notice: undefined })),
-    setPanel: (panel) => set({ panel, sheetOpen: true }),
-    closePanel: () => set({ sheetOpen: false, searchFocus: 0 }),
-    showPicture: (picture) =>
+    clearTemporaryNotice: () => set(({ notice }) => (notice?.stays === true ? {} : { notice: undefined })),
+    openPanel: (panel) => set({ panel, isPanelOpen: true }),
+    closePanel: () => set({ isPanelOpen: false, searchFocusRequests: 0 }),
+    openView: (view) =>
       set(
         guard(
-          (state) => whyViewUnavailable(state, picture),
-          (state) => withViewOnTop(picture, state),
+          (state) => whyViewUnavailable(state, view),
+          (state) => withViewOnTop(view, state),
         ),
       ),
     closeView: () => set((state) => withViews(state.coveredViews, state)),
@@ -176,15 +175,15 @@ function createActions(set: SetState): ViewActions {
         ...withShard(state, state.shard ?? state.followed?.shard ?? getShownShard(state)),
         chosenItem: state.chosenItem,
         panel: "write",
-        sheetOpen: true,
+        isPanelOpen: true,
       })),
-    tuneLink: (from, to) =>
-      set({ selection: { kind: "link", from, to }, panel: "settings", sheetOpen: true, wantsLink: true }),
-    noteCommandGiven: (given) => set(withUndoNoticeCleared((state) => recordChange(state, given))),
-    rememberRun: (left) => set(withUndoNoticeCleared((state) => recordRunOpened(state, left))),
+    openLinkSettings: (from, to) =>
+      set({ selection: { kind: "link", from, to }, panel: "settings", isPanelOpen: true, shouldFocusLink: true }),
+    recordChange: (given) => set(withUndoNoticeCleared((state) => recordChange(state, given))),
+    recordRunOpened: (left) => set(withUndoNoticeCleared((state) => recordRunOpened(state, left))),
     enterBranch: (target, left) => set(withUndoNoticeCleared((state) => recordBranchSwitch(state, left, target))),
-    takeUndo: (left) => set(withUndoNoticeCleared((state) => applyUndo(state, left))),
-    takeRedo: (left) => set(withUndoNoticeCleared((state) => applyRedo(state, left))),
+    recordUndo: (left) => set(withUndoNoticeCleared((state) => applyUndo(state, left))),
+    recordRedo: (left) => set(withUndoNoticeCleared((state) => applyRedo(state, left))),
     renameBranch: (id, name) =>
       set(({ branches, currentBranch }) => ({
         branches: branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)),
@@ -192,18 +191,18 @@ function createActions(set: SetState): ViewActions {
       })),
     dropBranch: (id) => set(({ branches }) => ({ branches: branches.filter((branch) => branch.id !== id) })),
     adoptBranches: (branches, currentBranch) =>
-      set(({ branchesMade }) => ({
+      set(({ lastBranchId }) => ({
         branches,
         currentBranch,
-        branchesMade: Math.max(branchesMade, currentBranch.id, ...branches.map(({ id }) => id)),
+        lastBranchId: Math.max(lastBranchId, currentBranch.id, ...branches.map(({ id }) => id)),
       })),
   };
 }
 
 /** Following begins with the Write panel, and lasts until the side panel closes or a lesson opens. */
 function shouldFollow(now: ViewState, before: ViewState): boolean {
-  if (now.opensLesson !== undefined || (before.sheetOpen && !now.sheetOpen)) return false;
-  return now.isFollowing || (now.sheetOpen && now.panel === "write");
+  if (now.loadingScenario !== undefined || (before.isPanelOpen && !now.isPanelOpen)) return false;
+  return now.isFollowing || (now.isPanelOpen && now.panel === "write");
 }
 
 export function createViewStore(): ViewStore {

@@ -24,7 +24,7 @@ export type ViewName = (typeof VIEW_NAMES)[number];
 export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | "compare" | "drill" | DiagramName;
 
 interface View {
-  readonly picture: MainViewName;
+  readonly view: MainViewName;
   /** The short name on the switcher's button. */
   readonly label: string;
   /** The name in the switcher's menu and in the palette, if the label is too short there. */
@@ -49,7 +49,7 @@ interface DiagramView extends View {
 
 export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, DiagramView>> = {
   cluster: {
-    picture: "stage",
+    view: "stage",
     label: "Cluster",
     description: "Replicas, clients and their messages",
     synonyms: ["topology"],
@@ -57,7 +57,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     fitsEmbed: true,
   },
   logs: {
-    picture: "logs",
+    view: "logs",
     label: "Logs",
     description: "The replicas’ logs side by side",
     synonyms: ["entries"],
@@ -69,7 +69,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     staysInSandbox: false,
   },
   history: {
-    picture: "history",
+    view: "history",
     label: "History",
     title: "History of a product",
     description: "Whether its reads and writes are linearizable",
@@ -82,7 +82,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     staysInSandbox: true,
   },
   spacetime: {
-    picture: "both",
+    view: "both",
     label: "Space-time",
     title: "Space-time diagram",
     key: "d",
@@ -93,7 +93,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     fitsEmbed: false,
   },
   map: {
-    picture: "map",
+    view: "map",
     label: "Map",
     title: "Embedding map",
     key: "v",
@@ -103,7 +103,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     fitsEmbed: true,
   },
   load: {
-    picture: "load",
+    view: "load",
     label: "Load",
     description: "Queues and requests per second",
     synonyms: ["goodput"],
@@ -115,7 +115,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     staysInSandbox: true,
   },
   backups: {
-    picture: "backups",
+    view: "backups",
     label: "Backups",
     description: "Writes, backups and restores",
     synonyms: [],
@@ -127,7 +127,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     staysInSandbox: true,
   },
   ring: {
-    picture: "ring",
+    view: "ring",
     label: "Hash ring",
     description: "How consistent hashing places the shards",
     synonyms: [],
@@ -139,7 +139,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     staysInSandbox: false,
   },
   conflicts: {
-    picture: "rules",
+    view: "rules",
     label: "Conflicts",
     title: "Conflict resolution",
     key: "q",
@@ -150,7 +150,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     fitsEmbed: false,
   },
   compare: {
-    picture: "compare",
+    view: "compare",
     label: "Compare",
     title: "Compare modes",
     key: "m",
@@ -161,7 +161,7 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
     fitsEmbed: false,
   },
   drill: {
-    picture: "drill",
+    view: "drill",
     label: "Drill",
     title: "Test my cluster",
     description: "The failover drill: outages and lost writes",
@@ -171,19 +171,19 @@ export const VIEWS: Readonly<Record<ViewName, View> & Record<DiagramName, Diagra
   },
 };
 
-export function getViewName(picture: MainViewName): ViewName {
-  return VIEW_NAMES.find((name) => VIEWS[name].picture === picture) ?? "spacetime";
+export function getViewName(view: MainViewName): ViewName {
+  return VIEW_NAMES.find((name) => VIEWS[name].view === view) ?? "spacetime";
 }
 
 export function isMainViewName(value: unknown): value is MainViewName {
-  return value === "spacetime" || VIEW_NAMES.some((name) => VIEWS[name].picture === value);
+  return value === "spacetime" || VIEW_NAMES.some((name) => VIEWS[name].view === value);
 }
 
-export function isPageView(picture: MainViewName): boolean {
-  return VIEWS[getViewName(picture)].replaces === "page";
+export function isPageView(view: MainViewName): boolean {
+  return VIEWS[getViewName(view)].replaces === "page";
 }
 
 /** True for views that replace the stage and cannot explain why an event happened. */
-export function isStandaloneView(picture: MainViewName): boolean {
-  return VIEWS[getViewName(picture)].replaces !== "nothing";
+export function isStandaloneView(view: MainViewName): boolean {
+  return VIEWS[getViewName(view)].replaces !== "nothing";
 }

@@ -31,7 +31,14 @@ interface Student {
 const NONE: Ballot = { first: null, second: null };
 const lecture = "lecture-1";
 if (!isLectureId(lecture)) throw new Error("That should be an id.");
-const NEW_LECTURE: Lecture = { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+const NEW_LECTURE: Lecture = {
+  id: lecture,
+  isBlack: false,
+  began: 0,
+  timedLesson: undefined,
+  timetableStart: undefined,
+  votes: {},
+};
 
 class SimulatedClass {
   room = new ClassServerState();

@@ -46,6 +46,6 @@ const services = {
   embeddingService,
 };
 services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
-if (query.get("show") === "all") services.store.setState({ showsMarks: true, footOpen: true });
+if (query.get("show") === "all") services.store.setState({ showsProtocolMarks: true, isTimelineOpen: true });
 startFrameLoop(services);
 createRoot(present(document.getElementById("root"), "the root element")).render(<App services={services} />);

@@ -12,13 +12,13 @@ import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 it("keeps a lesson from running past its next scene", async () => {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson(lessonNames[0] ?? "");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson);
+  const scenario = loadBuiltInLesson(lessonNames[0] ?? "");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario);
   const progress = selectLessonProgress(page.store.getState());
   const stop = progress && getStopTime(progress);
   expect(stop).toBeDefined();
-  const { inputs } = lesson;
+  const { inputs } = scenario;
   await startLesson(page, {
     inputs,
     at: seconds(1),

@@ -34,7 +34,7 @@ async function press(page: HeadlessPage, { step }: Story): Promise<void> {
   await performStoryAction(page, step.action);
   await session.pause();
   // In the app, the conflict rule view records that it was seen.
-  if (step.action.kind === "compareRules") store.setState({ seenConflict: store.getState().conflict?.at });
+  if (step.action.kind === "compareRules") store.setState({ seenConflictAt: store.getState().conflict?.at });
   if (step.action.kind !== "search") return;
   const { query } = store.getState();
   if (query.vector === undefined) throw new Error("nothing was asked");

@@ -77,13 +77,13 @@ describe("the headline", () => {
     await startRushHour(page);
     await giveAt(page, 8, createKillCommand(r3));
     await giveAt(page, 18, { kind: "restart", replicaId: r3 });
-    page.store.getState().showPicture("stage");
+    page.store.getState().openView("stage");
     for (const at of [18.001, 19, 21, 25, caseCount(620, 60)]) {
       expect(await headlineAt(page, at)).toMatch(/searches are failing\.$/i);
       expect(currentStory(page).reason).toMatch(/queues/);
     }
     await pressButton(page);
-    expect(page.store.getState().picture).toBe("load");
+    expect(page.store.getState().view).toBe("load");
     expect(await headlineAt(page, 7)).toBe("Three replicas hold the same vectors.");
   });
 
@@ -109,10 +109,10 @@ describe("the headline", () => {
     const page = await createHeadlessPage();
     await openPreparedRun(page, badImport, "backups");
     await giveAt(page, 25, { kind: "deleteCategory", client: c1, category: "Tents" });
-    page.store.getState().showPicture("stage");
+    page.store.getState().openView("stage");
     expect(await headlineAt(page, 45)).toBe("c1 sent a bulk delete for “Tents”.");
     await pressButton(page);
-    expect(page.store.getState().picture).toBe("backups");
+    expect(page.store.getState().view).toBe("backups");
   });
 });
 

@@ -51,7 +51,7 @@ async function replayWithOptions(
           commands: selectReplayableCommands(inputs, now),
         },
         name: `Other ${subject} options, from the beginning`,
-        tellsAnew: true,
+        isReplay: true,
         says: (kept) => `The same events were replayed with the new options. The earlier run is kept as “${kept}”.`,
       };
     }),

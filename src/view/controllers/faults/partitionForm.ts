@@ -7,14 +7,14 @@ import type { ViewState, ViewStore } from "../../store/viewStore.ts";
 
 /** Only free play on the stage has a column to spare. The form acts on the real run, so it never shows a preview. */
 export function canShowPartitionPanel(state: ViewState): boolean {
-  const { picture, preview } = state;
-  return picture === "stage" && preview === undefined && !isLessonOpen(state) && !isPuzzleOpen(state);
+  const { view, preview } = state;
+  return view === "stage" && preview === undefined && !isLessonOpen(state) && !isPuzzleOpen(state);
 }
 
 export function openPartitionForm(store: ViewStore, hasPanels: boolean): void {
   const state = store.getState();
   if (hasPanels && canShowPartitionPanel(state))
-    store.setState({ panel: "partition", sheetOpen: true, coveredPanel: selectLastingPanel(state) });
+    store.setState({ panel: "partition", isPanelOpen: true, coveredPanel: selectLastingPanel(state) });
   else state.openDialog({ kind: "partition" });
 }
 

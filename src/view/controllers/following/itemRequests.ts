@@ -35,7 +35,7 @@ export async function sendItemRequest(
   onProblem = ({ message }: CommandProblem): void => services.store.getState().notify(withShownNames(message)),
 ): Promise<boolean> {
   // On a phone, an earlier notice would cover the headline.
-  services.store.getState().leaveNotice();
+  services.store.getState().clearTemporaryNotice();
   const outcome = await notifyOnError(services, async () => {
     await afterPreview(services, () => services.session.pause());
     return tryCommand(services, command);

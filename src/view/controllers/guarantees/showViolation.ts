@@ -14,15 +14,15 @@ export function canShowViolation({ at, sequence }: Verdict): boolean {
 export async function showViolation(services: AppServices, verdict: Verdict): Promise<void> {
   const { session, frames, store } = services;
   await notifyOnError(services, async () => {
-    const { playing, lookBack, virtualNow } = store.getState();
+    const { playing, shownViolation, virtualNow } = store.getState();
     const at = present(verdict.at, "when it broke");
     const sequence = present(verdict.sequence, "the event that broke it");
-    const wasPlaying = lookBack?.wasPlaying ?? playing;
-    const from = lookBack?.from ?? frames.latest?.virtualNow ?? virtualNow;
-    store.getState().leaveNotice();
+    const wasPlaying = shownViolation?.wasPlaying ?? playing;
+    const from = shownViolation?.from ?? frames.latest?.virtualNow ?? virtualNow;
+    store.getState().clearTemporaryNotice();
     if (await session.seek({ shard: verdict.shard ?? getShownShard(store.getState()), at, sequence })) {
-      store.setState({ lookBack: { verdict: verdict.name, at, message: verdict.message, from, wasPlaying } });
-    } else if (wasPlaying && lookBack === undefined) {
+      store.setState({ shownViolation: { verdict: verdict.name, at, message: verdict.message, from, wasPlaying } });
+    } else if (wasPlaying && shownViolation === undefined) {
       await session.play();
     }
   });
@@ -30,12 +30,12 @@ export async function showViolation(services: AppServices, verdict: Verdict): Pr
 
 /** Returns to where the playhead was before {@link showViolation}, and resumes playback if the run was playing. */
 export async function returnToLive({ session, store }: AppServices): Promise<void> {
-  const { lookBack } = store.getState();
-  if (lookBack === undefined) return;
+  const { shownViolation } = store.getState();
+  if (shownViolation === undefined) return;
   await notifyOnError({ store }, async () => {
-    store.getState().leaveNotice();
-    if (!(await session.seek(lookBack.from))) return;
-    store.setState({ lookBack: undefined });
-    if (lookBack.wasPlaying) await session.play();
+    store.getState().clearTemporaryNotice();
+    if (!(await session.seek(shownViolation.from))) return;
+    store.setState({ shownViolation: undefined });
+    if (shownViolation.wasPlaying) await session.play();
   });
 }

@@ -9,7 +9,7 @@ export function openInspector({ store, session }: AppServices, inspected: Inspec
   // Otherwise the message would arrive before anyone had read it.
   if (inspected.kind === "message") void session.pause();
   const coveredPanel = selectLastingPanel(store.getState());
-  store.setState({ panel: "inspector", sheetOpen: true, coveredPanel, inspected, selection: undefined });
+  store.setState({ panel: "inspector", isPanelOpen: true, coveredPanel, inspected, selection: undefined });
 }
 
 export function closeInspector(store: ViewStore): void {

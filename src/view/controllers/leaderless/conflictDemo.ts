@@ -63,7 +63,7 @@ export async function writeTwice(services: AppServices): Promise<void> {
   await rewriteRun(
     services,
     (before, now) => {
-      const { clients, showPicture } = services.store.getState();
+      const { clients, openView } = services.store.getState();
       const sides = choosePartitionSides(before.config, clients);
       if (sides === undefined) return "This needs a client on each side of a partition.";
       return {
@@ -72,7 +72,7 @@ export async function writeTwice(services: AppServices): Promise<void> {
         rate: getRateToRestore(services),
         says: () => "The same shoe is updated on both sides of a three-second partition.",
         afterwards: () => {
-          showPicture("stage");
+          openView("stage");
           return playInRealTime(services);
         },
       };

@@ -65,7 +65,7 @@ async function replayFrom(
       inputs,
       at,
       name: `${name}, from ${formatClock(at)}`,
-      tellsAnew: true,
+      isReplay: true,
       says: (kept) => `${told} “${kept}”.${more(before, inputs)}`,
       afterwards: () => services.session.play(),
     };

@@ -8,9 +8,9 @@ import type { AppServices } from "../services.ts";
 type WithStore = Pick<AppServices, "store">;
 
 /** Updates the what-if state, if there is any. */
-export function updateWhatIf({ store }: WithStore, change: (dragging: WhatIfState) => WhatIfState): void {
-  const { dragging } = store.getState();
-  if (dragging !== undefined) store.setState({ dragging: change(dragging) });
+export function updateWhatIf({ store }: WithStore, change: (whatIf: WhatIfState) => WhatIfState): void {
+  const { whatIf } = store.getState();
+  if (whatIf !== undefined) store.setState({ whatIf: change(whatIf) });
 }
 
 export function resetWhatIfValues(services: WithStore): void {

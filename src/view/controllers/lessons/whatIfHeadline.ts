@@ -6,14 +6,14 @@ import { getSelectedOutcome, previewKey, type WhatIfState } from "../../store/le
  * Returns the result for the selected values next to the previous result, and a note on whether this is the original
  * run.
  */
-export function describeWhatIfResult(dragging: WhatIfState): { readonly title: string; readonly more: string } {
-  const { drag, chosen, before = chosen, start, outcomes } = dragging;
-  const [now, was] = [getSelectedOutcome(dragging), outcomes[previewKey(dragging, before)]];
-  if (now === undefined) return { title: formatWhatIfQuestion(drag, chosen), more: "Computing the run…" };
-  const title = formatWhatIfResult(drag, now.values, was?.values);
+export function describeWhatIfResult(whatIf: WhatIfState): { readonly title: string; readonly more: string } {
+  const { question, chosen, before = chosen, start, outcomes } = whatIf;
+  const [now, was] = [getSelectedOutcome(whatIf), outcomes[previewKey(whatIf, before)]];
+  if (now === undefined) return { title: formatWhatIfQuestion(question, chosen), more: "Computing the run…" };
+  const title = formatWhatIfResult(question, now.values, was?.values);
   const isOwn = chosen.join() === start.join();
   const run = isOwn ? "Original settings." : "Replayed with your settings.";
-  const isSame = was !== undefined && was !== now && title === formatWhatIfResult(drag, now.values);
+  const isSame = was !== undefined && was !== now && title === formatWhatIfResult(question, now.values);
   // Prevent line breaks between a number and its unit, and inside "(was …)".
   return {
     title: title.replaceAll(/(?<=\(was) | (?=m?s\b)/g, "\u00a0"),

@@ -27,7 +27,7 @@ import { resetWhatIfValues, updateWhatIf } from "./closePreview.ts";
 
 /** A what-if question about the open run, and how to compute its answers. */
 export interface WhatIfOffer {
-  readonly drag: WhatIfQuestion;
+  readonly question: WhatIfQuestion;
   /** The values that the question names at first. Defaults to the open run's values. */
   readonly suggested?: WhatIfChoice;
   /** Results are measured between `from` and `until`. If `until` is an event, the search for it stops at `end`. */
@@ -41,12 +41,12 @@ export interface WhatIfOffer {
 let offers = 0;
 
 /** Picks the next combination to compute: the previous selection, then the current one, then its nearest neighbours. */
-function pickNextChoice(dragging: WhatIfState): WhatIfChoice | undefined {
-  const { drag, chosen, start, before = start, outcomes } = dragging;
+function pickNextChoice(whatIf: WhatIfState): WhatIfChoice | undefined {
+  const { question, chosen, start, before = start, outcomes } = whatIf;
   const distance = (choice: WhatIfChoice) =>
     choice.reduce((sum, place, at) => sum + Math.abs(place - (chosen[at] ?? 0)), 0);
-  const nearest = listCombinations(drag.numbers).toSorted((one, other) => distance(one) - distance(other));
-  return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(dragging, choice)] === undefined);
+  const nearest = listCombinations(question.numbers).toSorted((one, other) => distance(one) - distance(other));
+  return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(whatIf, choice)] === undefined);
 }
 
 /**
@@ -66,21 +66,21 @@ async function computeRuns(
 ): Promise<void> {
   const { session, store, planMany } = services;
   const { inputs: open } = await session.inputs();
-  const scenes = measuringScenes(offer.drag, offer.from, offer.until);
+  const scenes = measuringScenes(offer.question, offer.from, offer.until);
   const next = () => {
-    const { dragging } = store.getState();
-    return dragging?.id === id ? pickNextChoice(dragging) : undefined;
+    const { whatIf } = store.getState();
+    return whatIf?.id === id ? pickNextChoice(whatIf) : undefined;
   };
   const work = async (plan: PlanScenes) => {
     for (let choice = next(); choice !== undefined; choice = next()) {
       const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(open, choice)];
       // A run whose outcome never comes is shown at its end, without results.
       const { at = offer.end, provided: values = [] } = (await plan(inputs, scenes, offer.end)).at(-1) ?? {};
-      const span = offer.drag.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
+      const span = offer.question.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
       await session.preparePreview(key, inputs, at, span);
       if (abortSignal.aborted) return;
       const outcome = { at, values, span };
-      updateWhatIf(services, (dragging) => ({ ...dragging, outcomes: { ...dragging.outcomes, [key]: outcome } }));
+      updateWhatIf(services, (whatIf) => ({ ...whatIf, outcomes: { ...whatIf.outcomes, [key]: outcome } }));
     }
   };
   try {
@@ -88,50 +88,50 @@ async function computeRuns(
   } catch (error) {
     if (abortSignal.aborted) return;
     // Remove the controls, because their results will never arrive.
-    store.setState({ dragging: undefined });
+    store.setState({ whatIf: undefined });
     throw error;
   }
 }
 
 /** True while a dialog or view is open that can show only the real run, not a preview. */
 function blocksPreview(state: ViewState): boolean {
-  const { dialog, picture, sharded } = state;
-  const comparesReplicas = picture === "map" && selectScenePair(state) !== undefined;
+  const { dialog, view, sharded } = state;
+  const comparesReplicas = view === "map" && selectScenePair(state) !== undefined;
   return (
     (dialog !== undefined && dialog.kind !== "writes") ||
-    (isStandaloneView(picture) && !isDiagramName(picture) && !comparesReplicas && sharded === undefined)
+    (isStandaloneView(view) && !isDiagramName(view) && !comparesReplicas && sharded === undefined)
   );
 }
 
 /** Enables the what-if controls of `offer`. Returns a function that removes them. */
 export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => void {
   const { session, store } = services;
-  const { drag, suggested } = offer;
-  const start = initialCombination(drag.numbers);
+  const { question, suggested } = offer;
+  const start = initialCombination(question.numbers);
   let id = 0;
   let computing: AbortController | undefined;
-  const begin = (dragging: Omit<WhatIfState, "id" | "outcomes">) => {
+  const begin = (whatIf: Omit<WhatIfState, "id" | "outcomes">) => {
     computing?.abort();
     computing = new AbortController();
     const { signal } = computing;
     offers += 1;
     id = offers;
-    store.setState({ dragging: { ...dragging, id, outcomes: {} } });
+    store.setState({ whatIf: { ...whatIf, id, outcomes: {} } });
     void notifyOnError(services, () => computeRuns(services, offer, id, signal));
   };
-  begin({ drag, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
+  begin({ question, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
   let shown: string | undefined;
   const show = async (key: string | undefined) => {
     shown = key;
     const isKept = await session.showPreview(key);
-    const { dragging } = store.getState();
+    const { whatIf } = store.getState();
     // The session discards its previews whenever a run is opened, for example by undo.
-    if (!isKept && shown === key && dragging?.id === id) begin(dragging);
+    if (!isKept && shown === key && whatIf?.id === id) begin(whatIf);
   };
   const stop = store.subscribe((_, before) => {
     // An earlier listener may have changed the state again.
     const state = store.getState();
-    const { dragging, preview, why } = state;
+    const { whatIf, preview, why } = state;
     // The session closed the preview because the user seeked in or changed the real run.
     if (preview === undefined && before.preview !== undefined && shown !== undefined) {
       shown = undefined;
@@ -139,18 +139,18 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
     }
     if (selectActiveWhatIf(state) !== undefined && blocksPreview(state)) {
       return blocksPreview(before) && state.dialog === undefined
-        ? state.showPicture("stage")
+        ? state.openView("stage")
         : resetWhatIfValues(services);
     }
     // A "Why?" explanation refers to an event of the run in which it was opened.
     if (preview !== before.preview && why !== undefined) state.askWhy(undefined);
-    const isComputed = getSelectedOutcome(dragging) !== undefined;
-    const wanted = dragging?.before && (isComputed ? previewKey(dragging, dragging.chosen) : shown);
+    const isComputed = getSelectedOutcome(whatIf) !== undefined;
+    const wanted = whatIf?.before && (isComputed ? previewKey(whatIf, whatIf.chosen) : shown);
     if (wanted !== shown) void notifyOnError(services, () => show(wanted));
   });
   return () => {
     computing?.abort();
-    if (store.getState().dragging?.id === id) store.setState({ dragging: undefined });
+    if (store.getState().whatIf?.id === id) store.setState({ whatIf: undefined });
     stop();
   };
 }

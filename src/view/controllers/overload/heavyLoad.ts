@@ -61,7 +61,7 @@ export async function restartUnderHeavyLoad(services: AppServices): Promise<void
   const config = withHeavyLoad(own);
   await replaceRun(
     services,
-    { inputs: createRunInputs(config), at: OPENS_AT, picture: "load", watched: { rate: REAL_RATE, playing: true } },
+    { inputs: createRunInputs(config), at: OPENS_AT, view: "load", playback: { rate: REAL_RATE, playing: true } },
     `Restarted with ${config.workload.searchesPerSecond} searches a second, of ${SEARCH_TIME_MS} ms each. Your run is kept.`,
   );
 }

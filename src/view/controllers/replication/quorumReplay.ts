@@ -76,7 +76,7 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
   // Each preview would need its own copy of the imported vectors.
   if (isImportedDataset(config.workload.dataset)) return undefined;
   const values = replicaIds(config.cluster.replicaCount).map((_, at) => at + 1);
-  const drag: WhatIfQuestion = {
+  const question: WhatIfQuestion = {
     say: `What if it had waited for {copies} of ${values.length} replicas?`,
     numbers: [{ name: "copies", label: "Write quorum", unit: "", values, start }],
     after: "Writes lost: {lost}. Acknowledged: {saved}.",
@@ -84,7 +84,7 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
   };
   const inputsOf = (open: RunInputs, [place = 0]: WhatIfChoice) =>
     place + 1 === start ? open : withRetroactiveQuorum(open, cause, place + 1);
-  return { drag, suggested: [defaultQuorumSize(values.length) - 1], from: ZERO, until: now, end: now, inputsOf };
+  return { question, suggested: [defaultQuorumSize(values.length) - 1], from: ZERO, until: now, end: now, inputsOf };
 }
 
 /** Replays the partition or crash at time `at` with a write quorum of `copies`. */
@@ -98,7 +98,7 @@ export async function replayFaultWithQuorum(services: AppServices, at: Micros, c
       inputs,
       at,
       name: `Replay with a quorum of ${copies}`,
-      tellsAnew: true,
+      isReplay: true,
       rate,
       says: (kept) =>
         `Your later actions, such as healing, are not repeated. The earlier run is kept as “${kept}”.${rate === undefined ? "" : ` ${REAL_TIME_NOTICE}`}`,

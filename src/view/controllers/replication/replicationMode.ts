@@ -33,7 +33,7 @@ async function replayInMode(services: AppServices, mode: ReplicationMode): Promi
     return {
       inputs: convertRunToMode(mode, inputs, now, feed),
       name: `${MODE_TITLES[mode]}, from the beginning`,
-      tellsAnew: true,
+      isReplay: true,
       says: (kept) => describeModeConversion(mode, kept, inputs),
       afterwards: async () => recordModeSwitch(services, { at: now, to: mode, earlier }),
     };

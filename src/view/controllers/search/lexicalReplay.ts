@@ -69,7 +69,7 @@ export async function replayWithLexicalEmbeddings(services: AppServices): Promis
     return {
       inputs,
       name: "By spelling, from the beginning",
-      tellsAnew: true,
+      isReplay: true,
       says: (kept: string) =>
         `Products are now embedded by spelling. The earlier run is kept as “${kept}”.${describeDroppedSearches(before, inputs)}`,
     };

@@ -58,20 +58,20 @@ function findStalestClient({ clients, replicas }: ViewState): ClientId | undefin
 
 /** Choosing a client or a replica returns to the preview. A lesson's product belongs to the lesson's client. */
 export function updateSearch({ store }: Services, changes: Partial<SearchState>): void {
-  const { search, picture, mapReplica } = store.getState();
+  const { search, view, mapReplica } = store.getState();
   const { clientId = search.clientId } = changes;
   const sent = "clientId" in changes || "replicaId" in changes ? undefined : search.sent;
   const sought = clientId === search.clientId ? search.sought : undefined;
   store.setState({
     search: { ...search, sent, sought, ...changes },
-    mapReplica: picture === "map" ? (changes.replicaId ?? mapReplica) : mapReplica,
+    mapReplica: view === "map" ? (changes.replicaId ?? mapReplica) : mapReplica,
   });
 }
 
 /** Opens the panel, by default on its results, and leaves the focus where it is. */
 export function showSearch(services: Services, changes: Partial<SearchState> = {}): void {
   updateSearch(services, { page: "results", ...changes });
-  services.store.getState().setPanel("search");
+  services.store.getState().openPanel("search");
 }
 
 /** Only an item from the list of results belongs to the sent search. */
@@ -82,7 +82,7 @@ export function openResult(services: Services, item: Item | undefined): void {
 
 /** Closes the side panel, and forgets whose search it showed. */
 export function resetSearch({ store }: Services): void {
-  store.setState({ sheetOpen: false, search: INITIAL_SEARCH });
+  store.setState({ isPanelOpen: false, search: INITIAL_SEARCH });
 }
 
 /** A sent search and a result's page belong to the previous query, so both close. */
@@ -170,7 +170,7 @@ export async function openSearch(services: Services, page: SearchState["page"] =
   if (!isSearchOpen(state) && state.search.lesson === undefined)
     updateSearch(services, { clientId: findStoryClient(state) ?? findStalestClient(state), replicaId: undefined });
   showSearch(services, { page });
-  if (page === "results") services.store.setState({ searchFocus: state.searchFocus + 1 });
+  if (page === "results") services.store.setState({ searchFocusRequests: state.searchFocusRequests + 1 });
   await setDefaultQuery(services);
 }
 

@@ -50,7 +50,7 @@ async function replayConverted(
     return {
       inputs,
       name: `${name}, from the beginning`,
-      tellsAnew: true,
+      isReplay: true,
       says: (kept) => `${name}: ${story}${dropped} The earlier run is kept as “${kept}”.`,
       // The earlier modes' results describe another cluster.
       afterwards: async () =>

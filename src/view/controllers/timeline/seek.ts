@@ -62,9 +62,9 @@ export function getPlayhead({ frames, store }: AppServices): { readonly now: Mic
 export async function seekTo(services: AppServices, to: SeekDestination): Promise<void> {
   const { store, session, frames } = services;
   const { now, end } = getPlayhead(services);
-  if (now >= end) store.setState({ leftPlaying: frames.latest?.playing ?? store.getState().playing });
-  store.setState({ lookBack: undefined });
-  store.getState().leaveNotice();
+  if (now >= end) store.setState({ wasPlayingBeforeRewind: frames.latest?.playing ?? store.getState().playing });
+  store.setState({ shownViolation: undefined });
+  store.getState().clearTemporaryNotice();
   const seeker = seekers.get(session) ?? new SeekCoalescer(session);
   seekers.set(session, seeker);
   await notifyOnError(services, () => seeker.to(to));
@@ -81,9 +81,9 @@ export async function seekToLatest(services: AppServices): Promise<void> {
   const { store, session } = services;
   const { now, end } = getPlayhead(services);
   if (now >= end) return;
-  const { leftPlaying } = store.getState();
+  const { wasPlayingBeforeRewind } = store.getState();
   await seekTo(services, end);
-  if (leftPlaying) await notifyOnError(services, () => session.play());
+  if (wasPlayingBeforeRewind) await notifyOnError(services, () => session.play());
 }
 
 /** Advances the run to just after `countdown` ends. A run that was playing continues from there. */
@@ -99,7 +99,7 @@ export async function skipCountdown(services: AppServices, countdown: Wait | und
 
 /** Moves the playhead back by exactly one event, and pauses the run. */
 export async function stepBack({ session, store }: AppServices): Promise<void> {
-  store.setState({ lookBack: undefined, notice: undefined });
+  store.setState({ shownViolation: undefined, notice: undefined });
   await session.stepBack();
 }
 
@@ -144,15 +144,15 @@ export const SEEK_TARGET_LABELS: Readonly<Record<SeekableEvent, { readonly name:
 export async function runToNextEvent(services: AppServices, what: SeekableEvent): Promise<void> {
   const { store, session } = services;
   const state = store.getState();
-  const { playing, presents, travelled } = state;
+  const { playing, isPresenting, travelled } = state;
   const held = getLessonPauseReason(state);
   if (held !== undefined) return state.notify(held);
-  const horizon = presents && travelled.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
+  const horizon = isPresenting && travelled.scriptEnd === undefined ? MAX_CLASS_LOOKAHEAD : MAX_LOOKAHEAD;
   const until = after(getPlayhead(services).now, horizon);
   store.setState({ notice: undefined });
   const found: SeekResult | undefined = await notifyOnError(services, () => session.seekNext(what, until));
   if (found !== "nothing") return;
   store.getState().notify(`${SEEK_TARGET_LABELS[what].none} up to ${formatClock(until)}.`);
   // A class would see a run that has stopped for no reason.
-  if (playing && presents) await session.play();
+  if (playing && isPresenting) await session.play();
 }

@@ -230,7 +230,7 @@ function narrateConflict(context: StoryContext): Story | undefined {
   const suggestion = findConflictPrices(conflict.texts)
     ? { question: "What would another rule keep?", step: createCompareRulesButton("Compare the rules") }
     : { question: "Who can still find it?", step: createCompareRulesButton() };
-  return facts.seenConflict === conflict.at || isConflictRuleChosen(conflict, facts)
+  return facts.seenConflictAt === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
         ...told,
         more: createCompareRulesButton("Compare the rules"),

@@ -36,7 +36,7 @@ function explainControllerStop(sharded: ShardedStoryContext["sharded"], change: 
 /** Returns undefined unless the user is previewing a failure. */
 export function narrateOutagePreview(context: ShardedStoryContext): Story | undefined {
   const { facts, sharded, cluster } = context;
-  const death = predictOutage(sharded, cluster, facts.clients, facts.supposed);
+  const death = predictOutage(sharded, cluster, facts.clients, facts.previewedChange);
   if (death === undefined) return undefined;
   const { machines, zone, fates, seconds } = death;
   const [machine, ...others] = machines;

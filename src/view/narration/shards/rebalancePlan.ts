@@ -120,13 +120,14 @@ let cachedPlan: { readonly key: string; readonly plan: RebalancePlan } | undefin
 export function planRebalance(
   sharded: ShardedClusterFrame,
   config: RunConfig,
-  supposed: HypotheticalChange | undefined,
+  previewedChange: HypotheticalChange | undefined,
 ): RebalancePlan | undefined {
-  if (supposed === undefined || supposed.what === "dies" || supposed.what === "dark") return undefined;
+  if (previewedChange === undefined || previewedChange.what === "dies" || previewedChange.what === "dark")
+    return undefined;
   const before = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  const joins = supposed.what === "joins";
+  const joins = previewedChange.what === "joins";
   if (joins && !canAddMachine(sharded)) return undefined;
-  const machine = joins ? replicaId(sharded.lastMachine + 1) : supposed.machine;
+  const machine = joins ? replicaId(sharded.lastMachine + 1) : previewedChange.machine;
   const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
   const { replicaCount } = config.cluster;
   if (joins ? after.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine)) return undefined;

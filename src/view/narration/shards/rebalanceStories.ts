@@ -19,7 +19,7 @@ const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
 
 /** The story while the user previews adding or removing a machine. */
 export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext): Story | undefined {
-  const plan = facts.config && planRebalance(sharded, facts.config, facts.supposed);
+  const plan = facts.config && planRebalance(sharded, facts.config, facts.previewedChange);
   if (plan === undefined) return undefined;
   const { joins, machine, moves, takes } = plan;
   const name = machineName(machine);

@@ -31,7 +31,7 @@ import { findCatchUpSources, findWritableReplicas, type When } from "../writes/w
 
 /** The view state that stories about a sharded cluster depend on. */
 export type ShardedStoryState = Pick<ViewState, "sharded" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
-  Partial<Pick<ViewState, "supposed" | "playbackRate" | "gameDay" | "modes" | "currentBranch">>;
+  Partial<Pick<ViewState, "previewedChange" | "playbackRate" | "gameDay" | "modes" | "currentBranch">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];
 
@@ -244,15 +244,15 @@ export function predictOutage(
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
   shops: ClientSummaries,
-  supposed: HypotheticalChange | undefined,
+  previewedChange: HypotheticalChange | undefined,
 ): OutageForecast | undefined {
-  if (supposed?.what === "dark") {
-    const { zone } = supposed;
+  if (previewedChange?.what === "dark") {
+    const { zone } = previewedChange;
     const machines = getRunningMachinesInZone(sharded, zone);
     const fates = predictShardImpacts(sharded, cluster, shops, machines, zone);
     return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
   }
-  const machine = supposed?.what === "dies" ? supposed.machine : undefined;
+  const machine = previewedChange?.what === "dies" ? previewedChange.machine : undefined;
   const up = summarizeMachines(sharded)
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);

@@ -4,8 +4,8 @@ import type { InspectionTarget } from "../../../model/protocol/inspection/inspec
 import type { UiState } from "../uiState.ts";
 
 /** Undefined while the inspector is closed. */
-export function selectInspected({ panel, sheetOpen, inspected }: UiState): InspectionTarget | undefined {
-  return sheetOpen && panel === "inspector" ? inspected : undefined;
+export function selectInspected({ panel, isPanelOpen, inspected }: UiState): InspectionTarget | undefined {
+  return isPanelOpen && panel === "inspector" ? inspected : undefined;
 }
 
 export function identifyMessage(

@@ -87,7 +87,7 @@ export interface ClassSessionState {
   /** The query that the lecturer sent to the phones outside a lesson. */
   readonly sentSearch?: string | undefined;
   /** The id of the phones' shop for which the lecturer has revealed the wrong results. */
-  readonly toldIn?: string | undefined;
+  readonly markedShopId?: string | undefined;
   /** Undefined while the phones show no shop. */
   readonly customers?: ClassCustomers | undefined;
 }
@@ -103,32 +103,32 @@ export interface ExerciseResponses {
 
 /** The state of a lecture, which lasts as long as its page is open. */
 export interface Lecture {
-  readonly lecture: LectureId;
+  readonly id: LectureId;
   readonly isBlack: boolean;
   /** Real time, in milliseconds since 1970, at which the lecture began. */
   readonly began: number;
   /** The lesson being presented, and its start in Unix milliseconds. */
-  readonly chapter: { readonly chapter: GuidedLesson; readonly began: number } | undefined;
+  readonly timedLesson: { readonly lesson: GuidedLesson; readonly began: number } | undefined;
   /**
    * Anchors the lecture's timetable: when the first scheduled lesson began, in Unix milliseconds, and its planned
    * minute.
    */
-  readonly course: { readonly began: number; readonly minute: number } | undefined;
+  readonly timetableStart: { readonly began: number; readonly minute: number } | undefined;
   /** Counts for each question, by {@link questionKey}. */
   readonly votes: Readonly<Record<string, Votes>>;
   /** Exercise responses, keyed by exercise id. */
-  readonly turns?: Readonly<Record<string, ExerciseResponses>> | undefined;
+  readonly exercises?: Readonly<Record<string, ExerciseResponses>> | undefined;
   /** Undefined unless the page was opened by `--share`, and its server has answered. */
   readonly classSession?: ClassSessionState | undefined;
 }
 
 export interface LectureState {
-  readonly lesson:
-    | { readonly name: string; readonly chapter?: GuidedLesson | undefined; readonly within?: unknown }
+  readonly scenario:
+    | { readonly name: string; readonly lesson?: GuidedLesson | undefined; readonly suspendedLesson?: unknown }
     | undefined;
-  readonly course: LessonProgress | undefined;
-  readonly opensLesson: { readonly chapter?: GuidedLesson | undefined } | undefined;
-  readonly presenting: Lecture | undefined;
+  readonly lessonProgress: LessonProgress | undefined;
+  readonly loadingScenario: { readonly lesson?: GuidedLesson | undefined } | undefined;
+  readonly lecture: Lecture | undefined;
 }
 
 /** The presenter's inputs: remote control buttons, playback keys, class session keys and what-if keys. */
@@ -168,8 +168,8 @@ export type PresenterAction =
 
 /** True while a lesson is loading and the previous run is still on screen. */
 export function isLessonLoading(state: LectureState): boolean {
-  const chapter = state.opensLesson?.chapter;
-  return chapter !== undefined && selectLessonProgress(state)?.chapter !== chapter;
+  const lesson = state.loadingScenario?.lesson;
+  return lesson !== undefined && selectLessonProgress(state)?.lesson !== lesson;
 }
 
 /**
@@ -177,7 +177,7 @@ export function isLessonLoading(state: LectureState): boolean {
  * unseen.
  */
 export function resolvePresenterAction(state: LectureState, press: PresenterButton): PresenterAction {
-  const { isBlack, classSession } = state.presenting ?? {};
+  const { isBlack, classSession } = state.lecture ?? {};
   if (isBlack === true) return "lift";
   if (press === "black") return "darken";
   if (press === "door" || press === "tell") return press;
@@ -202,7 +202,7 @@ export function resolvePresenterAction(state: LectureState, press: PresenterButt
 export function questionKey(state: LectureState): string | undefined {
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "over" || getSceneQuestion(progress) === undefined) return undefined;
-  return `${state.lesson?.name} ${progress.at}`;
+  return `${state.scenario?.name} ${progress.sceneIndex}`;
 }
 
 const NO_VOTES: Votes = { first: [], second: undefined, talkingSince: undefined };
@@ -210,12 +210,12 @@ const NO_VOTES: Votes = { first: [], second: undefined, talkingSince: undefined 
 /** The votes on the current scene's question. */
 export function selectVotes(state: LectureState): Votes {
   const key = questionKey(state);
-  return (key === undefined ? undefined : state.presenting?.votes[key]) ?? NO_VOTES;
+  return (key === undefined ? undefined : state.lecture?.votes[key]) ?? NO_VOTES;
 }
 
 /** True while hands can be counted. After the answer was shown, the counts do not change. */
 export function isVoting(state: LectureState): boolean {
-  return state.presenting !== undefined && selectLessonProgress(state)?.step === "asking";
+  return state.lecture !== undefined && selectLessonProgress(state)?.step === "asking";
 }
 
 /** The number of all raised hands; undefined when none were counted. */
@@ -238,23 +238,23 @@ export function tallyVotes({ first, second, phones = {} }: Votes): Pick<Votes, "
  * Merges the server's phone votes for the question `key`, keeping votes from phones that it has forgotten. Votes that
  * arrive after the reveal still count, because the server accepted them before voting closed.
  */
-export function withPhoneVotes(presenting: Lecture, key: string, heard: Readonly<Record<string, PhoneVotes>>): Lecture {
-  const votes = presenting.votes[key] ?? NO_VOTES;
+export function withPhoneVotes(lecture: Lecture, key: string, heard: Readonly<Record<string, PhoneVotes>>): Lecture {
+  const votes = lecture.votes[key] ?? NO_VOTES;
   const changed = Object.entries(heard).flatMap(([tag, [first, second]]) => {
     const known = votes.phones?.[tag] ?? [null, null];
     const newest: PhoneVotes = [first ?? known[0], second ?? known[1]];
     return newest[0] === known[0] && newest[1] === known[1] ? [] : [[tag, newest] as const];
   });
-  if (changed.length === 0) return presenting;
+  if (changed.length === 0) return lecture;
   const phones = { ...votes.phones, ...Object.fromEntries(changed) };
-  return { ...presenting, votes: { ...presenting.votes, [key]: { ...votes, phones } } };
+  return { ...lecture, votes: { ...lecture.votes, [key]: { ...votes, phones } } };
 }
 
 function withVotes(state: LectureState, change: (votes: Votes) => Votes): Lecture | undefined {
-  const { presenting } = state;
+  const { lecture } = state;
   const key = questionKey(state);
-  if (presenting === undefined || key === undefined || !isVoting(state)) return presenting;
-  return { ...presenting, votes: { ...presenting.votes, [key]: change(selectVotes(state)) } };
+  if (lecture === undefined || key === undefined || !isVoting(state)) return lecture;
+  return { ...lecture, votes: { ...lecture.votes, [key]: change(selectVotes(state)) } };
 }
 
 /** Records a show of `hands` for the answer at index `place` in the current round. */

@@ -36,10 +36,10 @@ export const LESSON_PHASES = ["coming", "said", "asking", "watching", "answered"
 export type LessonPhase = (typeof LESSON_PHASES)[number];
 
 export interface LessonProgress {
-  readonly chapter: GuidedLesson;
+  readonly lesson: GuidedLesson;
   readonly plan: readonly PlannedScene[];
   /** The index of the current scene. */
-  readonly at: number;
+  readonly sceneIndex: number;
   readonly step: LessonPhase;
   /** The guess for each scene, or the curve drawn so far. Undefined before a guess, and after watching without one. */
   readonly guesses: readonly (Guess | undefined)[];
@@ -48,21 +48,21 @@ export interface LessonProgress {
 }
 
 interface LessonState {
-  readonly lesson: { readonly chapter?: GuidedLesson | undefined } | undefined;
-  readonly course: LessonProgress | undefined;
+  readonly scenario: { readonly lesson?: GuidedLesson | undefined } | undefined;
+  readonly lessonProgress: LessonProgress | undefined;
 }
 
 /** Returns the progress of the open lesson, if there is one. */
-export function selectLessonProgress({ lesson, course }: LessonState): LessonProgress | undefined {
-  return course !== undefined && course.chapter === lesson?.chapter ? course : undefined;
+export function selectLessonProgress({ scenario, lessonProgress }: LessonState): LessonProgress | undefined {
+  return lessonProgress !== undefined && lessonProgress.lesson === scenario?.lesson ? lessonProgress : undefined;
 }
 
 /** True if the current scene of the open or interrupted lesson uses the embedding map. */
 export function isSceneOnMap(
-  state: LessonState & { readonly lesson: { readonly within?: InterruptedLesson | undefined } | undefined },
+  state: LessonState & { readonly scenario: { readonly suspendedLesson?: InterruptedLesson | undefined } | undefined },
 ): boolean {
-  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  return progress?.chapter.scenes[progress.at]?.picture === "map";
+  const progress = selectLessonProgress(state) ?? state.scenario?.suspendedLesson?.progress;
+  return progress?.lesson.scenes[progress.sceneIndex]?.picture === "map";
 }
 
 /** The two replicas whose searches the current scene of the open lesson compares, if any. */
@@ -80,16 +80,16 @@ export function selectSceneDiagram(state: LessonState): DiagramName | undefined 
 
 /** A lesson that the user has suspended to experiment freely. */
 interface InterruptedLesson {
-  readonly left?: Pick<LessonProgress, "chapter" | "at"> | undefined;
+  readonly progress?: Pick<LessonProgress, "lesson" | "sceneIndex"> | undefined;
 }
 
 /** True while the user experiments in a lesson's run and can still return to the lesson. */
 export function isExploringLesson({
-  lesson,
+  scenario,
 }: {
-  readonly lesson: { readonly chapter?: unknown; readonly within?: unknown } | undefined;
+  readonly scenario: { readonly lesson?: unknown; readonly suspendedLesson?: unknown } | undefined;
 }): boolean {
-  return lesson?.within !== undefined && lesson.chapter === undefined;
+  return scenario?.suspendedLesson !== undefined && scenario.lesson === undefined;
 }
 
 /** True while the lesson panel is shown, including when the user has suspended the lesson to experiment. */
@@ -108,7 +108,8 @@ export function getLessonPauseReason(state: LessonState): string | undefined {
 export function hasOpenQuestion(state: LessonState): boolean {
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "over") return false;
-  const isAnswered = (at: number) => at < progress.at || (at === progress.at && progress.step === "answered");
+  const isAnswered = (at: number) =>
+    at < progress.sceneIndex || (at === progress.sceneIndex && progress.step === "answered");
   return progress.plan.some(({ answer }, at) => answer !== undefined && !isAnswered(at));
 }
 
@@ -131,23 +132,23 @@ export function asksForReplica(state: LessonState): boolean {
 }
 
 /** Returns the initial progress, which plays up to the first scene. */
-export function createLessonProgress(chapter: GuidedLesson, plan: readonly PlannedScene[]): LessonProgress {
-  return { chapter, plan, at: 0, step: "coming", guesses: chapter.scenes.map(() => undefined), isChanged: false };
+export function createLessonProgress(lesson: GuidedLesson, plan: readonly PlannedScene[]): LessonProgress {
+  return { lesson, plan, sceneIndex: 0, step: "coming", guesses: lesson.scenes.map(() => undefined), isChanged: false };
 }
 
 /** Restores saved progress. If the run was still playing up to a stop, it resumes at that scene's question or text. */
 export function resumeLessonProgress(
   begun: LessonProgress,
-  left: Pick<LessonProgress, "at" | "step" | "guesses">,
+  left: Pick<LessonProgress, "sceneIndex" | "step" | "guesses">,
 ): LessonProgress {
-  const at = Math.min(left.at, begun.chapter.scenes.length - 1);
-  const progress = { ...begun, at, guesses: begun.guesses.map((_, scene) => left.guesses[scene]) };
+  const at = Math.min(left.sceneIndex, begun.lesson.scenes.length - 1);
+  const progress = { ...begun, sceneIndex: at, guesses: begun.guesses.map((_, scene) => left.guesses[scene]) };
   const isShown = left.step === "over" || (left.step === "answered" && hasAnswerableQuestion(progress));
   return isShown ? { ...progress, step: left.step } : arriveAtStop(progress);
 }
 
-export function getCurrentScene({ chapter, at }: LessonProgress): Scene | undefined {
-  return chapter.scenes[at];
+export function getCurrentScene({ lesson, sceneIndex }: LessonProgress): Scene | undefined {
+  return lesson.scenes[sceneIndex];
 }
 
 /** The item that the map points at, until a question of the scene is answered. */
@@ -162,8 +163,8 @@ export function getSceneQuestion(progress: LessonProgress): SceneQuestion | unde
 }
 
 /** The answer to the scene's question. It must stay hidden until the run reaches its reveal time. */
-export function getSceneAnswer({ plan, at }: LessonProgress): SceneAnswer | undefined {
-  return plan[at]?.answer;
+export function getSceneAnswer({ plan, sceneIndex }: LessonProgress): SceneAnswer | undefined {
+  return plan[sceneIndex]?.answer;
 }
 
 /** True when the current scene has a question that the run answers. If the awaited event never happens, it has none. */
@@ -173,7 +174,7 @@ export function hasAnswerableQuestion(progress: LessonProgress): boolean {
 
 /** Returns the time of the current or next stop, or undefined after the last scene. */
 export function getStopTime(progress: LessonProgress): Micros | undefined {
-  const planned = progress.plan[progress.at];
+  const planned = progress.plan[progress.sceneIndex];
   switch (progress.step) {
     case "coming":
     case "said":
@@ -194,18 +195,18 @@ export function selectMessageDiagramSpan(
   if (state.preview !== undefined) return selectPreviewSpan(state);
   const progress = selectLessonProgress(state);
   if (progress === undefined) return undefined;
-  const { plan, at, step } = progress;
+  const { plan, sceneIndex, step } = progress;
   const isTimed = step === "answered" && getSceneQuestion(progress)?.measure.of === "writeTime";
   if (!isTimed && (step !== "said" || getCurrentScene(progress)?.picture !== "messages")) return undefined;
-  const [from, to] = [isTimed ? plan[at]?.at : (plan[at - 1]?.at ?? ZERO), getStopTime(progress)];
+  const [from, to] = [isTimed ? plan[sceneIndex]?.at : (plan[sceneIndex - 1]?.at ?? ZERO), getStopTime(progress)];
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
 /**
  * Reports the run as still playing until the stop has been drawn, so that the text does not get ahead of the display.
  */
-export function getNarratedProgress(progress: LessonProgress, awaitsPicture: boolean): LessonProgress {
-  if (!awaitsPicture || !canAdvanceScene(progress)) return progress;
+export function getNarratedProgress(progress: LessonProgress, isAwaitingView: boolean): LessonProgress {
+  if (!isAwaitingView || !canAdvanceScene(progress)) return progress;
   return { ...progress, step: progress.step === "answered" ? "watching" : "coming" };
 }
 
@@ -228,10 +229,10 @@ export function applyNewPlan(
   now: Micros,
 ): LessonProgress {
   const next = { ...progress, plan, isChanged };
-  const [first, planned] = [plan[0]?.at, plan[progress.at]];
+  const [first, planned] = [plan[0]?.at, plan[progress.sceneIndex]];
   const isBefore = planned?.at === undefined || now < planned.at;
   if (isBefore && first !== undefined && now < first)
-    return { ...createLessonProgress(progress.chapter, plan), isChanged };
+    return { ...createLessonProgress(progress.lesson, plan), isChanged };
   if (isBefore) {
     return { ...withGuess(next, undefined), step: "coming" };
   }
@@ -244,7 +245,7 @@ export function applyNewPlan(
 }
 
 function withGuess(progress: LessonProgress, guess: Guess | undefined): LessonProgress {
-  return { ...progress, guesses: progress.guesses.map((known, at) => (at === progress.at ? guess : known)) };
+  return { ...progress, guesses: progress.guesses.map((known, at) => (at === progress.sceneIndex ? guess : known)) };
 }
 
 /** The progress after a curve was drawn that is not yet submitted as the answer. */
@@ -265,16 +266,16 @@ export function canAdvanceScene({ step }: LessonProgress): boolean {
 /** The progress after the button "next": the next scene, or the conclusion after the last one. */
 export function nextScene(progress: LessonProgress): LessonProgress {
   if (!canAdvanceScene(progress)) return progress;
-  const isLast = progress.at + 1 >= progress.chapter.scenes.length;
-  return isLast ? { ...progress, step: "over" } : { ...progress, at: progress.at + 1, step: "coming" };
+  const isLast = progress.sceneIndex + 1 >= progress.lesson.scenes.length;
+  return isLast ? { ...progress, step: "over" } : { ...progress, sceneIndex: progress.sceneIndex + 1, step: "coming" };
 }
 
 /** The progress after the button "back": from an answer to its question, otherwise to the previous scene. */
 export function previousScene(progress: LessonProgress): LessonProgress {
   if (progress.step === "over") return { ...progress, step: hasAnswerableQuestion(progress) ? "answered" : "said" };
   if (progress.step === "watching" || progress.step === "answered") return { ...progress, step: "asking" };
-  if (progress.at === 0) return { ...progress, step: hasAnswerableQuestion(progress) ? "asking" : "said" };
-  const before = { ...progress, at: progress.at - 1 };
+  if (progress.sceneIndex === 0) return { ...progress, step: hasAnswerableQuestion(progress) ? "asking" : "said" };
+  const before = { ...progress, sceneIndex: progress.sceneIndex - 1 };
   return { ...before, step: hasAnswerableQuestion(before) ? "answered" : "said" };
 }
 
@@ -290,8 +291,8 @@ export function planPlaybackToStop(
   now: Micros,
   goal: Micros,
 ): { readonly from: Micros; readonly rate: number } {
-  const { scenes } = progress.chapter;
-  const left = progress.step === "watching" ? progress.at : Math.max(0, progress.at - 1);
+  const { scenes } = progress.lesson;
+  const left = progress.step === "watching" ? progress.sceneIndex : Math.max(0, progress.sceneIndex - 1);
   const distance = Math.max(0, toSeconds(goal) - toSeconds(now));
   const limit = scenes[left]?.picture === "load" ? MAX_LOAD_PLAYBACK_SECONDS : MAX_PLAYBACK_SECONDS;
   const rate = Math.min(MAX_PLAYBACK_RATE, Math.max(scenes[left]?.speed ?? 1, distance / limit));

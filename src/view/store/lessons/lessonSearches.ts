@@ -6,8 +6,8 @@ import { getCurrentScene, getStopTime, isPlayingToStop, selectLessonProgress } f
 
 type SearchCommand = Extract<Command, { kind: "search" }>;
 
-export function listScriptedSearches({ lesson }: Pick<ViewState, "lesson">): readonly SearchCommand[] {
-  return (lesson?.inputs.commands ?? []).flatMap(({ command }) => (command.kind === "search" ? [command] : []));
+export function listScriptedSearches({ scenario }: Pick<ViewState, "scenario">): readonly SearchCommand[] {
+  return (scenario?.inputs.commands ?? []).flatMap(({ command }) => (command.kind === "search" ? [command] : []));
 }
 
 /** Number of searches in the run up to now; 0 while the newest search would give away an answer. */
@@ -20,9 +20,9 @@ export function countVisibleSearches(state: ViewState): number {
     isPlayingToStop(progress)
   )
     return 0;
-  const planned = progress.plan[progress.at];
+  const planned = progress.plan[progress.sceneIndex];
   const until = getStopTime(progress) ?? planned?.answer?.reveal ?? planned?.at ?? 0;
-  const commands = state.lesson?.inputs.commands ?? [];
+  const commands = state.scenario?.inputs.commands ?? [];
   return commands.filter(({ at, command }) => command.kind === "search" && at <= until).length;
 }
 

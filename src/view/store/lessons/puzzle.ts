@@ -1,6 +1,6 @@
 import type { UiState } from "../uiState.ts";
 
 /** True while the open scenario is a puzzle. */
-export function isPuzzleOpen({ lesson }: Pick<UiState, "lesson">): boolean {
-  return lesson?.puzzle !== undefined;
+export function isPuzzleOpen({ scenario }: Pick<UiState, "scenario">): boolean {
+  return scenario?.puzzle !== undefined;
 }

@@ -24,7 +24,7 @@ export function selectSketchLane(state: Parameters<typeof selectLessonProgress>[
   const [question, truth, from] = [
     getSceneQuestion(progress),
     getSceneAnswer(progress),
-    progress.plan[progress.at]?.at,
+    progress.plan[progress.sceneIndex]?.at,
   ];
   if (question?.kind !== "draw" || truth === undefined || from === undefined) return undefined;
   const { measure } = question;

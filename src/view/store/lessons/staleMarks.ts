@@ -6,9 +6,9 @@ import { getCurrentScene, selectLessonProgress } from "./lessonProgress.ts";
 
 /** If the projector shows search results that the phones will show next, returns the key of the phones' shop. */
 export function getUpcomingShopKey(state: ViewState): string | undefined {
-  const [classSession, progress] = [state.presenting?.classSession, selectLessonProgress(state)];
+  const [classSession, progress] = [state.lecture?.classSession, selectLessonProgress(state)];
   if (
-    !state.presents ||
+    !state.isPresenting ||
     classSession === undefined ||
     classSession.here === 0 ||
     classSession.whyVotesOnly !== undefined
@@ -21,5 +21,5 @@ export function getUpcomingShopKey(state: ViewState): string | undefined {
 /** Whether the lecturer has marked the projector's stale results. Undefined if they are marked automatically. */
 export function hasLecturerMarkedResults(state: ViewState): boolean | undefined {
   const key = getUpcomingShopKey(state);
-  return key === undefined ? undefined : key === state.presenting?.classSession?.toldIn;
+  return key === undefined ? undefined : key === state.lecture?.classSession?.markedShopId;
 }

@@ -7,9 +7,8 @@ export function updateClassSession(
   store: ViewStore,
   change: (classSession: ClassSessionState) => Partial<ClassSessionState>,
 ): void {
-  const { presenting } = store.getState();
-  if (presenting?.classSession === undefined) return;
-  const classSession = { ...presenting.classSession, ...change(presenting.classSession) };
-  if (!deepEqual(classSession, presenting.classSession))
-    store.setState({ presenting: { ...presenting, classSession } });
+  const { lecture } = store.getState();
+  if (lecture?.classSession === undefined) return;
+  const classSession = { ...lecture.classSession, ...change(lecture.classSession) };
+  if (!deepEqual(classSession, lecture.classSession)) store.setState({ lecture: { ...lecture, classSession } });
 }

@@ -20,7 +20,7 @@ export interface WhatIfOutcome {
 export interface WhatIfState {
   /** Unique until the page is reloaded. */
   readonly id: number;
-  readonly drag: WhatIfQuestion;
+  readonly question: WhatIfQuestion;
   /** The values of the original run. */
   readonly start: WhatIfChoice;
   /** The values that the question names until the user changes one. Defaults to `start`. */
@@ -38,7 +38,7 @@ export interface WhatIfState {
 }
 
 interface WhatIfSlice {
-  readonly dragging?: WhatIfState | undefined;
+  readonly whatIf?: WhatIfState | undefined;
   readonly preview?: string | undefined;
 }
 
@@ -48,45 +48,40 @@ export function previewKey({ id }: Pick<WhatIfState, "id">, choice: WhatIfChoice
 }
 
 /** Returns the what-if state only if the user has changed a value. */
-export function selectActiveWhatIf({ dragging }: Pick<WhatIfSlice, "dragging">): WhatIfState | undefined {
-  return dragging?.before === undefined ? undefined : dragging;
+export function selectActiveWhatIf({ whatIf }: Pick<WhatIfSlice, "whatIf">): WhatIfState | undefined {
+  return whatIf?.before === undefined ? undefined : whatIf;
 }
 
 /** Undefined until the user has changed a value and its preview has been computed. */
-export function getSelectedOutcome(dragging: WhatIfState | undefined): WhatIfOutcome | undefined {
-  return dragging?.before && dragging.outcomes[previewKey(dragging, dragging.chosen)];
+export function getSelectedOutcome(whatIf: WhatIfState | undefined): WhatIfOutcome | undefined {
+  return whatIf?.before && whatIf.outcomes[previewKey(whatIf, whatIf.chosen)];
 }
 
 /** True while the preview for the selected values is still being computed. */
-export function isPreviewPending({ dragging }: Pick<WhatIfSlice, "dragging">): boolean {
-  return dragging?.before !== undefined && getSelectedOutcome(dragging) === undefined;
+export function isPreviewPending({ whatIf }: Pick<WhatIfSlice, "whatIf">): boolean {
+  return whatIf?.before !== undefined && getSelectedOutcome(whatIf) === undefined;
 }
 
 /** The time range of the visible preview's message diagram, if it has one. */
-export function selectPreviewSpan({ dragging, preview }: WhatIfSlice): ChronicleSpan | undefined {
-  return preview === undefined ? undefined : dragging?.outcomes[preview]?.span;
+export function selectPreviewSpan({ whatIf, preview }: WhatIfSlice): ChronicleSpan | undefined {
+  return preview === undefined ? undefined : whatIf?.outcomes[preview]?.span;
 }
 
 /** The write latency in milliseconds before the current gesture. Undefined if it is not measured or has not changed. */
-export function getPreviousWriteLatency(dragging: WhatIfState | undefined): number | undefined {
-  if (dragging?.before === undefined) return undefined;
-  const at = dragging.drag.results.findIndex(({ measure }) => measure.of === "writeTime");
-  const was = dragging.outcomes[previewKey(dragging, dragging.before)]?.values[at] ?? Number.NaN;
-  return Math.abs(Math.round(was) - Math.round(getSelectedOutcome(dragging)?.values[at] ?? was)) > 0 ? was : undefined;
+export function getPreviousWriteLatency(whatIf: WhatIfState | undefined): number | undefined {
+  if (whatIf?.before === undefined) return undefined;
+  const at = whatIf.question.results.findIndex(({ measure }) => measure.of === "writeTime");
+  const was = whatIf.outcomes[previewKey(whatIf, whatIf.before)]?.values[at] ?? Number.NaN;
+  return Math.abs(Math.round(was) - Math.round(getSelectedOutcome(whatIf)?.values[at] ?? was)) > 0 ? was : undefined;
 }
 
 /** Selects the value at index `place`, clamped to its range, for the parameter at index `number`. */
-export function setWhatIfValue(
-  dragging: WhatIfState,
-  number: number,
-  place: number,
-  isSameGesture = false,
-): WhatIfState {
-  const { drag, chosen, before, start } = dragging;
-  const within = Math.max(0, Math.min((drag.numbers[number]?.values.length ?? 1) - 1, place));
-  if (within === chosen[number]) return dragging;
+export function setWhatIfValue(whatIf: WhatIfState, number: number, place: number, isSameGesture = false): WhatIfState {
+  const { question, chosen, before, start } = whatIf;
+  const within = Math.max(0, Math.min((question.numbers[number]?.values.length ?? 1) - 1, place));
+  if (within === chosen[number]) return whatIf;
   return {
-    ...dragging,
+    ...whatIf,
     chosen: chosen.with(number, within),
     before: before === undefined ? start : isSameGesture ? before : chosen,
     marked: number,
@@ -94,21 +89,21 @@ export function setWhatIfValue(
 }
 
 /** Previews the values that the question names, next to the original run's. */
-export function answerWhatIf(dragging: WhatIfState): WhatIfState {
-  return { ...dragging, before: dragging.start };
+export function answerWhatIf(whatIf: WhatIfState): WhatIfState {
+  return { ...whatIf, before: whatIf.start };
 }
 
 /** Restores the question's first values, which closes the preview. */
-export function resetWhatIf(dragging: WhatIfState): WhatIfState {
-  return { ...dragging, chosen: dragging.suggested ?? dragging.start, before: undefined };
+export function resetWhatIf(whatIf: WhatIfState): WhatIfState {
+  return { ...whatIf, chosen: whatIf.suggested ?? whatIf.start, before: undefined };
 }
 
 /** Keys that decrease or increase the focused parameter, or focus the next parameter. */
 export const WHAT_IF_SHORTCUTS = { "<": "less", ">": "more", n: "otherNumber" } as const;
 export type WhatIfKeyAction = (typeof WHAT_IF_SHORTCUTS)[keyof typeof WHAT_IF_SHORTCUTS];
 
-export function applyWhatIfKey(dragging: WhatIfState, press: WhatIfKeyAction): WhatIfState {
-  const { marked, chosen } = dragging;
-  if (press === "otherNumber") return { ...dragging, marked: (marked + 1) % chosen.length };
-  return setWhatIfValue(dragging, marked, (chosen[marked] ?? 0) + (press === "more" ? 1 : -1));
+export function applyWhatIfKey(whatIf: WhatIfState, press: WhatIfKeyAction): WhatIfState {
+  const { marked, chosen } = whatIf;
+  if (press === "otherNumber") return { ...whatIf, marked: (marked + 1) % chosen.length };
+  return setWhatIfValue(whatIf, marked, (chosen[marked] ?? 0) + (press === "more" ? 1 : -1));
 }

@@ -32,7 +32,9 @@ export function selectWithheld(state: Parameters<typeof selectLessonProgress>[0]
   const progress = selectLessonProgress(state);
   if (progress === undefined || progress.step === "watching" || progress.step === "answered") return undefined;
   if (!hasOpenQuestion(state)) return undefined;
-  const asksTime = progress.chapter.scenes.slice(progress.at).some(({ ask }) => ask?.measure.of === "searchTime");
+  const asksTime = progress.lesson.scenes
+    .slice(progress.sceneIndex)
+    .some(({ ask }) => ask?.measure.of === "searchTime");
   return asksTime ? "time" : "outcome";
 }
 

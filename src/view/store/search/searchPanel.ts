@@ -10,7 +10,7 @@ export function selectPanel(state: ViewState): ViewState["panel"] {
 }
 
 export function isSearchOpen(state: ViewState): boolean {
-  return state.sheetOpen && selectPanel(state) === "search";
+  return state.isPanelOpen && selectPanel(state) === "search";
 }
 
 /** The chosen client, or else the first one. The choice may refer to a client of an earlier run. */

@@ -29,9 +29,9 @@ export function getShownShard({ sharded }: Pick<ShardSelection, "sharded">): num
 
 /** The names for `shownName`. Compare and the drill show other runs than the open one. */
 export function selectShownNames(
-  state: ShardSelection & { readonly shardNames: ShardNames; readonly picture: MainViewName },
+  state: ShardSelection & { readonly shardNames: ShardNames; readonly view: MainViewName },
 ): ShardNames {
-  return isShardOverview(state) || isPageView(state.picture) ? OWN_NAMES : state.shardNames;
+  return isShardOverview(state) || isPageView(state.view) ? OWN_NAMES : state.shardNames;
 }
 
 /** Changes when replicas that are on the screen get other names: in another shard, or after a move. */
@@ -62,13 +62,13 @@ export function isPerShard(feature: Feature | undefined): boolean {
 }
 
 /** True for a view that shows one shard of a sharded cluster at a time. */
-export function isShardView(picture: MainViewName): boolean {
-  return isPerShard(VIEWS[getViewName(picture)].feature);
+export function isShardView(view: MainViewName): boolean {
+  return isPerShard(VIEWS[getViewName(view)].feature);
 }
 
 /** What the user has selected belongs to the overview or to one shard. */
 export const NO_SELECTION = {
-  supposed: undefined,
+  previewedChange: undefined,
   selection: undefined,
   comparison: undefined,
   search: INITIAL_SEARCH,

@@ -10,7 +10,7 @@ import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 
 const MAX_UNDO_STEPS = 50;
 
-type BranchState = Pick<UiState, "branches" | "currentBranch" | "branchesMade" | "undoRuns" | "redoRuns" | "lesson">;
+type BranchState = Pick<UiState, "branches" | "currentBranch" | "lastBranchId" | "undoRuns" | "redoRuns" | "scenario">;
 
 /** A change that the user made to the run, with the data needed for undo and the branch list. */
 export interface UndoableChange {
@@ -27,12 +27,12 @@ export interface UndoableChange {
   /** Playback speed before the change, if the change sets another one. Undo restores it. */
   readonly rate?: number | undefined;
   /** Set when the change replays the run with a different cluster or settings. This always starts a branch. */
-  readonly tellsAnew?: boolean;
+  readonly isReplay?: boolean;
 }
 
 /** True if the change discards a future worth saving: one that was already simulated, or that has pending commands. */
-export function startsNewBranch({ before, at, end, endsScript = false, tellsAnew = false }: UndoableChange): boolean {
-  if (tellsAnew) return true;
+export function startsNewBranch({ before, at, end, endsScript = false, isReplay = false }: UndoableChange): boolean {
+  if (isReplay) return true;
   return end > at || before.commands.some((timed) => timed.at > at && (endsScript || timed.script !== true));
 }
 
@@ -45,8 +45,8 @@ function withBranch(branches: readonly Branch[], branch: Branch): readonly Branc
 }
 
 /** Saves the redo stack as branches when a new change would otherwise discard it. */
-function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "branchesMade" | "redoRuns"> {
-  let { branches, branchesMade } = state;
+function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "lastBranchId" | "redoRuns"> {
+  let { branches, lastBranchId } = state;
   const seen = new Set(branches.map(({ id }) => id));
   // The step that was undone first contains the whole branch; later ones contain only a part of it.
   for (const { branch, inputs, at, siblings = [] } of state.redoRuns) {
@@ -54,48 +54,48 @@ function convertRedoToBranches(state: BranchState): Pick<UiState, "branches" | "
     if (branch === undefined || seen.has(branch.id)) continue;
     seen.add(branch.id);
     const isOpen = branch.id === state.currentBranch.id;
-    if (isOpen) branchesMade += 1;
+    if (isOpen) lastBranchId += 1;
     const name = isOpen
-      ? { ...branch, id: branchesMade, name: `${branch.name}, undone at ${formatClock(at)}` }
+      ? { ...branch, id: lastBranchId, name: `${branch.name}, undone at ${formatClock(at)}` }
       : branch;
     branches = withBranch(branches, { ...name, inputs, at });
   }
-  return { branches, branchesMade, redoRuns: [] };
+  return { branches, lastBranchId, redoRuns: [] };
 }
 
 /** A new branch keeps the results of the earlier modes, but the replay's result only if it shares the whole replay. */
-function inheritModeSwitch({ modeSwitch }: BranchName, { at, tellsAnew }: UndoableChange): BranchName["modeSwitch"] {
-  return modeSwitch && (tellsAnew || at < modeSwitch.at) ? { ...modeSwitch, replayed: undefined } : modeSwitch;
+function inheritModeSwitch({ modeSwitch }: BranchName, { at, isReplay }: UndoableChange): BranchName["modeSwitch"] {
+  return modeSwitch && (isReplay || at < modeSwitch.at) ? { ...modeSwitch, replayed: undefined } : modeSwitch;
 }
 
 /** Adds an undo step for a change, and saves any replaced future as a branch. */
 export function recordChange(state: BranchState, given: UndoableChange): Partial<UiState> {
   const kept = convertRedoToBranches(state);
-  const { currentBranch, lesson } = state;
-  const step: SavedRun = { inputs: given.before, at: given.at, lesson, branch: currentBranch, rate: given.rate };
+  const { currentBranch, scenario } = state;
+  const step: SavedRun = { inputs: given.before, at: given.at, scenario, branch: currentBranch, rate: given.rate };
   const undoRuns = withStep(state.undoRuns, step);
   if (!startsNewBranch(given)) return { ...kept, undoRuns };
   const old = { ...currentBranch, inputs: given.before, at: given.end };
-  const branchesMade = kept.branchesMade + 1;
+  const lastBranchId = kept.lastBranchId + 1;
   return {
     ...kept,
     undoRuns,
     branches: withBranch(kept.branches, old),
-    branchesMade,
-    currentBranch: { id: branchesMade, name: given.name, modeSwitch: inheritModeSwitch(currentBranch, given) },
+    lastBranchId,
+    currentBranch: { id: lastBranchId, name: given.name, modeSwitch: inheritModeSwitch(currentBranch, given) },
   };
 }
 
 /** The state after another run was opened instead of `left`. The new run has no branches yet. */
 export function recordRunOpened(state: BranchState, left: SavedRun): Partial<UiState> {
-  const { branches, branchesMade } = convertRedoToBranches(state);
+  const { branches, lastBranchId } = convertRedoToBranches(state);
   const step: SavedRun = { ...left, branch: state.currentBranch, siblings: branches };
   return {
     undoRuns: withStep(state.undoRuns, step),
     redoRuns: [],
     branches: [],
-    branchesMade: branchesMade + 1,
-    currentBranch: { id: branchesMade + 1, name: FIRST_BRANCH.name },
+    lastBranchId: lastBranchId + 1,
+    currentBranch: { id: lastBranchId + 1, name: FIRST_BRANCH.name },
   };
 }
 

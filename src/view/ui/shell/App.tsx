@@ -122,26 +122,26 @@ const DrillText = lazyComponent("The story", () => import("../views/cluster/stor
 
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
-  const picture = useView((state) => state.picture);
-  const isPresented = useView((state) => state.presents && hasLessonText(state));
+  const view = useView((state) => state.view);
+  const isPresented = useView((state) => state.isPresenting && hasLessonText(state));
   // The enlarged stage of a presented lesson leaves no room for a diagram beside it.
   const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
   const isOfShards = useView(isShardOverview);
   // The selections already belong to the new shard, so its view waits for its first frame.
   const awaitsShard = useView(({ sharded, shard }) => sharded !== undefined && sharded.shown !== shard);
   const isOfMessages = useView((state) => selectMessageDiagramSpan(state) !== undefined);
-  if (awaitsShard && isShardView(picture)) return null;
-  if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
-  if (isDiagramName(picture)) return <Diagram name={picture} />;
-  if (picture === "rules") return <RulesPicture />;
-  if (picture === "compare") return <CompareView />;
-  if (picture === "drill") return <DrillView />;
+  if (awaitsShard && isShardView(view)) return null;
+  if (view === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
+  if (isDiagramName(view)) return <Diagram name={view} />;
+  if (view === "rules") return <RulesPicture />;
+  if (view === "compare") return <CompareView />;
+  if (view === "drill") return <DrillView />;
   if (isOfShards) return <ShardGrid />;
-  if (isOfMessages && picture === "stage") return <MessageDiagram />;
+  if (isOfMessages && view === "stage") return <MessageDiagram />;
   return (
     <>
-      {picture === "stage" || (picture === "both" && !isNarrow) ? <Stage /> : null}
-      {picture === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
+      {view === "stage" || (view === "both" && !isNarrow) ? <Stage /> : null}
+      {view === "stage" ? null : <Spacetime isNarrow={isNarrow} />}
     </>
   );
 }
@@ -150,7 +150,7 @@ function MainView() {
 function StageNarration() {
   const isTaught = useView(hasLessonText);
   const isOfSearch = useView(
-    (state) => (isPreviewShown(state) || state.resultStory !== undefined) && state.picture === "stage",
+    (state) => (isPreviewShown(state) || state.resultStory !== undefined) && state.view === "stage",
   );
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const followsDrill = useView((state) => selectDrillResult(state) !== undefined);
@@ -166,7 +166,7 @@ function StageNarration() {
 function StageTags() {
   const isTaught = useView(hasLessonText);
   const isSharded = useView(({ sharded }) => sharded !== undefined);
-  const hasStage = useView((state) => !isShardOverview(state) && state.picture !== "spacetime");
+  const hasStage = useView((state) => !isShardOverview(state) && state.view !== "spacetime");
   return (
     <div className="stage-tags row">
       {hasStage && isTaught && isSharded ? <BackToShards /> : null}
@@ -176,8 +176,8 @@ function StageTags() {
 }
 
 /** In a presentation, Compare is a dialog instead. */
-function fillsPage({ picture, presents }: ViewState): boolean {
-  return picture === "drill" || (picture === "compare" && !presents);
+function fillsPage({ view, isPresenting }: ViewState): boolean {
+  return view === "drill" || (view === "compare" && !isPresenting);
 }
 
 /** Chooses which grid layout in `aroundStage.css` places the text around the main view. */
@@ -185,12 +185,12 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
-    const { picture } = state;
+    const { view } = state;
     if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (showsSlides(state)) return "class";
     if (hasLessonText(state)) return "lesson";
-    if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
-    return picture !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
+    if (isStandaloneView(view) || (view !== "stage" && !isLarge)) return "none";
+    return view !== "stage" || (isShardOverview(state) && isCramped) ? "small" : "large";
   });
 }
 
@@ -199,7 +199,7 @@ function VisibleCounters() {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const hasNoRoom = useMediaQuery(`${NARROW_VIEWPORT}, ${SHORT_VIEWPORT}`);
   const isWanted = useView(
-    (state) => (state.presents || !isLarge) && hasLessonText(state) && !state.sheetOpen && !hidesVerdict(state),
+    (state) => (state.isPresenting || !isLarge) && hasLessonText(state) && !state.isPanelOpen && !hidesVerdict(state),
   );
   return isWanted && !hasNoRoom ? <PresentedCounters /> : null;
 }
@@ -211,18 +211,18 @@ function KeyboardShortcuts() {
 }
 
 function Page({ services }: { readonly services: AppServices }) {
-  const picture = useView((state) => state.picture);
+  const view = useView((state) => state.view);
   const words = useTextLayout();
-  const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
+  const hasCard = useView(({ scenario, isScenarioCardHidden }) => scenario !== undefined && !isScenarioCardHidden);
   const isPage = useView(fillsPage);
-  const hasTimeline = useView((state) => state.footOpen) && !isPage;
+  const hasTimeline = useView((state) => state.isTimelineOpen) && !isPage;
   const isDrillRun = useView(isWatchingDrillRun);
   // On a phone, the space-time diagram takes the place of the side panel.
-  const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(picture) === "spacetime";
-  const hasPanel = useView((state) => state.sheetOpen) && !isPage && !isPanelCovered;
+  const isPanelCovered = useMediaQuery(PHONE_VIEWPORT) && getViewName(view) === "spacetime";
+  const hasPanel = useView((state) => state.isPanelOpen) && !isPage && !isPanelCovered;
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle adapts the page itself.
-  const isPresented = useView((state) => state.presents) && !isPuzzle;
+  const isPresented = useView((state) => state.isPresenting) && !isPuzzle;
   const hasSlides = useView(showsSlides);
   const isOfShards = useView(isShardOverview);
   const isBehind = useView(isPreviewPending);
@@ -230,14 +230,14 @@ function Page({ services }: { readonly services: AppServices }) {
   const naming = useView(selectNamingKey);
   useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
   useEffect(() => {
-    if (queryParams.has("present")) services.store.setState({ presents: true });
+    if (queryParams.has("present")) services.store.setState({ isPresenting: true });
   }, [services]);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   useEffect(() => syncPanelPreferences(services.store, location), [services]);
   useEffect(() => listenForBackButton(services), [services]);
   usePaletteShortcut(services);
   useTheme();
-  useFocusRecovery([picture, hasPanel, isOfShards].join());
+  useFocusRecovery([view, hasPanel, isOfShards].join());
   useSearchPolling();
   return (
     <div
@@ -252,11 +252,11 @@ function Page({ services }: { readonly services: AppServices }) {
       <Toolbar />
       <div className="app-middle">
         {isDrillRun && !isPresented ? <DrillRunCard /> : null}
-        <main className="app-stage" data-picture={picture}>
+        <main className="app-stage" data-picture={view}>
           {/* In a small viewport a lesson hides the toolbar, which holds the page's heading. */}
           {words === "lesson" && !isLarge ? <h1 className="only-read">Replicascope</h1> : null}
           {/* Standalone views fill the stage, without narration or counters. */}
-          {isStandaloneView(picture) || words === "none" ? null : (
+          {isStandaloneView(view) || words === "none" ? null : (
             <>
               <StageNarration />
               <VisibleCounters />

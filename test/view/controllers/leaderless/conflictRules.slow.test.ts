@@ -25,9 +25,9 @@ import { createHeadlessPage } from "../../../support/headlessPage.ts";
 /** Opens the two-region lesson one second after its partition heals. */
 async function openAfterHeal() {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson("one-shoe-twice");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await page.session.open(lesson.inputs, seconds(7));
+  const scenario = loadBuiltInLesson("one-shoe-twice");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await page.session.open(scenario.inputs, seconds(7));
   await vi.waitFor(() => expect(page.store.getState().conflict?.id).toBe("shoe-1"));
   return page;
 }

@@ -32,38 +32,38 @@ import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { planInline } from "../../../support/inlineServices.ts";
 import { initialLessonProgress, lessonNamed } from "../../../support/lessonStops.ts";
 
-const draggingOf = ({ store }: AppServices) => present(store.getState().dragging, "a drag");
+const draggingOf = ({ store }: AppServices) => present(store.getState().whatIf, "a drag");
 const titleOf = (page: AppServices) => describeWhatIfResult(draggingOf(page)).title.replaceAll("\u00a0", " ");
 
 /** Opens a lesson at the answer to its first question, and builds that scene's what-if offer. */
 async function atAnswer(name: string) {
   const page = await createHeadlessPage();
-  const lesson = lessonNamed(name);
-  const { scenes, until: end } = lesson.chapter;
+  const scenario = lessonNamed(name);
+  const { scenes, until: end } = scenario.lesson;
   const index = scenes.findIndex((scene) => scene.ask !== undefined);
-  const { at, answer } = (await initialLessonProgress(lesson)).plan[index] ?? {};
+  const { at, answer } = (await initialLessonProgress(scenario)).plan[index] ?? {};
   const ask = present(scenes[index]?.ask, "the question");
   const drag = present(ask.drag, "the drag");
-  await page.session.open(lesson.inputs, present(answer, "the answer").reveal);
+  await page.session.open(scenario.inputs, present(answer, "the answer").reveal);
   await vi.waitFor(() => expect(page.store.getState().virtualNow).toBe(answer?.reveal));
   const offer: WhatIfOffer = {
-    drag,
+    question: drag,
     from: present(at, "the stop"),
     until: drag.until ?? ask.until,
     end,
     inputsOf: (open, choice) => buildWhatIfInputs(open, drag, choice, end),
   };
-  return { page, offer, lesson };
+  return { page, offer, scenario };
 }
 
 async function move(page: AppServices, number: number, place: number): Promise<void> {
-  updateWhatIf(page, (dragging) => setWhatIfValue(dragging, number, place));
+  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, number, place));
   const key = previewKey(draggingOf(page), draggingOf(page).chosen);
   await vi.waitFor(() => expect(page.store.getState().preview).toBe(key));
 }
 
 it("previews the selected values, then restores the real run with its history", async () => {
-  const { page, offer, lesson } = await atAnswer("forty-orders");
+  const { page, offer, scenario } = await atAnswer("forty-orders");
   const { runHash, feed, lanes } = page.store.getState();
   const content = await captureOpenRun(page);
   onTestFinished(startWhatIf(page, offer));
@@ -83,7 +83,7 @@ it("previews the selected values, then restores the real run with its history", 
   await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   expect(page.store.getState()).toMatchObject({ runHash, feed, lanes });
 
-  await page.session.open(offer.inputsOf(lesson.inputs, [1, 0]), shown.virtualNow);
+  await page.session.open(offer.inputsOf(scenario.inputs, [1, 0]), shown.virtualNow);
   expect((await page.session.ask("hashNow")).runHash).toBe(shown.runHash);
 });
 
@@ -92,7 +92,7 @@ it.each(["one-write", "far-copy", ...(isLongSuite ? ["other-continent", "write-m
   async (name) => {
     const { page, offer } = await atAnswer(name);
     onTestFinished(startWhatIf(page, offer));
-    await move(page, 0, present(offer.drag.numbers[0], "a number").values.length - 1);
+    await move(page, 0, present(offer.question.numbers[0], "a number").values.length - 1);
     const span = present(selectPreviewSpan(page.store.getState()), "a span");
     const waited = extractMessageSequence(await page.session.ask("chronicle", span), span.to)?.waited;
     expect(titleOf(page)).toContain(`${Math.round(toMillis(present(waited, "a saved write")))} ms`);
@@ -108,7 +108,7 @@ it("changes a value before its preview is ready, and computes that preview next"
   };
   onTestFinished(startWhatIf({ ...page, planMany: (_, work) => work(slowPlan) }, offer));
   await vi.waitFor(() => expect(waiting).toHaveLength(1));
-  updateWhatIf(page, (dragging) => setWhatIfValue(dragging, 0, 2));
+  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
   expect(isPreviewPending(page.store.getState())).toBe(true);
   expect(describeWhatIfResult(draggingOf(page))).toEqual({
     title: "What if a write waits for 3 of 3 replicas?",
@@ -134,7 +134,7 @@ it("removes the controls and reports the error if previews cannot be computed", 
   const { page, offer } = await atAnswer("one-write");
   onTestFinished(startWhatIf({ ...page, planMany: () => Promise.reject(new Error("no thread")) }, offer));
   await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/no thread/));
-  expect(page.store.getState().dragging).toBeUndefined();
+  expect(page.store.getState().whatIf).toBeUndefined();
 });
 
 it("does not start a branch on a command when only the preview has run further", async () => {
@@ -160,17 +160,17 @@ it("builds shortcut commands from the real run, not the preview", async () => {
 
 it("resets the value when a dialog or a view without preview support opens", async () => {
   const { page, offer } = await atAnswer("one-write");
-  const { openDialog, closeDialog, showPicture } = page.store.getState();
+  const { openDialog, closeDialog, openView } = page.store.getState();
   onTestFinished(startWhatIf(page, offer));
-  for (const leave of [() => showPicture("compare"), () => openDialog({ kind: "share" }), () => showPicture("map")]) {
+  for (const leave of [() => openView("compare"), () => openDialog({ kind: "share" }), () => openView("map")]) {
     closeDialog();
     await move(page, 0, 2);
     leave();
     expect(draggingOf(page).before).toBeUndefined();
     await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
   }
-  updateWhatIf(page, (dragging) => setWhatIfValue(dragging, 0, 2));
-  expect(page.store.getState().picture).toBe("stage");
+  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
+  expect(page.store.getState().view).toBe("stage");
 });
 
 it("keeps the preview's messages out of the real run's space-time diagram", async () => {
@@ -193,12 +193,12 @@ it("keeps the preview's messages out of the real run's space-time diagram", asyn
 });
 
 it("recomputes a preview that the session has discarded", async () => {
-  const { page, offer, lesson } = await atAnswer("one-write");
+  const { page, offer, scenario } = await atAnswer("one-write");
   onTestFinished(startWhatIf(page, offer));
   await vi.waitFor(() => expect(Object.keys(draggingOf(page).outcomes)).toHaveLength(3));
   // Reopen the run, as undo does.
-  await page.session.open(lesson.inputs, page.store.getState().virtualNow);
-  updateWhatIf(page, (dragging) => setWhatIfValue(dragging, 0, 2));
+  await page.session.open(scenario.inputs, page.store.getState().virtualNow);
+  updateWhatIf(page, (whatIf) => setWhatIfValue(whatIf, 0, 2));
   await vi.waitFor(() => expect(page.store.getState().config?.cluster.writeQuorum).toBe(3));
 });
 
@@ -223,7 +223,7 @@ it.each(SEEDS)(
     for (const place of [2, 1, 0]) {
       await move(page, 0, place);
       const state = page.store.getState();
-      expect(getSelectedOutcome(state.dragging)?.values).toEqual([
+      expect(getSelectedOutcome(state.whatIf)?.values).toEqual([
         state.counters?.writesAcknowledged,
         countLostWrites(state).total,
       ]);

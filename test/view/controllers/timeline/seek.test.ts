@@ -104,12 +104,12 @@ it("keeps a presented run playing when no further event is found", async () => {
   page.store.setState({ playing: true });
   await runToNextEvent(page, "turn");
   expect(play).not.toHaveBeenCalled();
-  page.store.setState({ playing: true, presents: true });
+  page.store.setState({ playing: true, isPresenting: true });
   await runToNextEvent(page, "turn");
   expect(play).toHaveBeenCalledOnce();
   // An event that a scenario has planned for later is still found.
   const { travelled } = page.store.getState();
-  page.store.setState({ presents: true, travelled: { ...travelled, scriptEnd: seconds(3_000) } });
+  page.store.setState({ isPresenting: true, travelled: { ...travelled, scriptEnd: seconds(3_000) } });
   await runToNextEvent(page, "turn");
   const [whole = 0, short = 0, planned = 0] = seek.mock.calls.map(([, until]) => until);
   expect(short).toBeLessThan(whole);

@@ -12,17 +12,17 @@ import {
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 
 async function sequenceAt(name: string, at: number, step: LessonPhase) {
-  const lesson = lessonNamed(name);
-  const { session, stopAt } = await lessonStops(lesson);
-  const { course } = await stopAt(at, step);
-  expect(selectMessageDiagramSpan({ lesson, course: { ...course, step: "asking" } })).toBeUndefined();
-  const span = present(selectMessageDiagramSpan({ lesson, course }), "a span");
+  const scenario = lessonNamed(name);
+  const { session, stopAt } = await lessonStops(scenario);
+  const { lessonProgress } = await stopAt(at, step);
+  expect(selectMessageDiagramSpan({ scenario, lessonProgress: { ...lessonProgress, step: "asking" } })).toBeUndefined();
+  const span = present(selectMessageDiagramSpan({ scenario, lessonProgress }), "a span");
   const way = present(extractMessageSequence(await session.ask("chronicle", { ...span, limit: 5_000 })), "a way");
   const named = (isDecisive: boolean) =>
     way.arrows.flatMap((one) =>
       one.isDecisive === isDecisive ? `${nameOf(one.from)} ${one.shape} ${nameOf(one.to)}` : [],
     );
-  return { way, decisive: named(true), others: named(false), answer: getSceneAnswer(course)?.value };
+  return { way, decisive: named(true), others: named(false), answer: getSceneAnswer(lessonProgress)?.value };
 }
 
 it("shows a write's four critical hops, and the distant replica that it does not wait for", async () => {

@@ -17,13 +17,13 @@ const CHANGES: readonly HypotheticalChange[] = [{ what: "joins" }, { what: "leav
 
 describe("adding or removing a machine", () => {
   it.each(["emptiest", "ring", "modulo"] as const)("moves the predicted replicas, %s", (placement) => {
-    for (const supposed of CHANGES) {
+    for (const previewedChange of CHANGES) {
       const run = createMonitoredShardedRun(shardedTestConfig(2, { placement }), tinyDataset);
       run.runUntil(seconds(1));
       const before = captureShardedFrame(run);
-      const plan = before.sharded && planRebalance(before.sharded, before.config, supposed);
+      const plan = before.sharded && planRebalance(before.sharded, before.config, previewedChange);
       expect(plan?.moves.length).toBe(plan?.moved[placement]);
-      run.command(supposed.what === "joins" ? { kind: "addMachine" } : { kind: "removeMachine", machine: m3 });
+      run.command(previewedChange.what === "joins" ? { kind: "addMachine" } : { kind: "removeMachine", machine: m3 });
       const ways = captureShardedFrame(run).sharded?.moves.map(({ shard, copy, from, to }) => ({
         shard,
         copy,
@@ -50,14 +50,14 @@ describe("adding or removing a machine", () => {
         (command) => {
           const { sharded, config } = captureShardedFrame(run);
           const before = waysNow();
-          const supposed: HypotheticalChange | undefined =
+          const previewedChange: HypotheticalChange | undefined =
             command.kind === "addMachine"
               ? { what: "joins" }
               : command.kind === "removeMachine"
                 ? { what: "leaves", machine: command.machine }
                 : undefined;
           const isShown = sharded !== undefined && (command.kind !== "addMachine" || canAddMachine(sharded));
-          const plan = isShown ? planRebalance(sharded, config, supposed) : undefined;
+          const plan = isShown ? planRebalance(sharded, config, previewedChange) : undefined;
           run.command(command);
           const { machines, wanted } = run.sharded.state;
           const isUp = (id: MachineId) => machines.some((machine) => machine.id === id && machine.isUp);
@@ -69,7 +69,7 @@ describe("adding or removing a machine", () => {
                 `seed ${seed}`,
               ).toEqual([]);
           }
-          if (supposed === undefined || !isShown) return;
+          if (previewedChange === undefined || !isShown) return;
           const told = plan?.moves.map(({ shard, copy, from, to }) => [shard, copy, from, to].join(" "));
           expect(told, `seed ${seed}`).toEqual(waysNow().filter((way) => !before.includes(way)));
           predicted += told?.length ?? 0;

@@ -68,7 +68,7 @@ describe("a machine failure", () => {
     expect(stuckIn(run)).toEqual([]);
     const { sharded, config } = captureShardedFrame(run);
     const { lanes } = createViewStore().getState();
-    const supposed = { what: "dies", machine: replicaId(5) } as const;
+    const previewedChange = { what: "dies", machine: replicaId(5) } as const;
     const story = narrateShardOverview({
       sharded,
       config,
@@ -76,9 +76,9 @@ describe("a machine failure", () => {
       lanes,
       playing: true,
       virtualNow: run.at,
-      supposed,
+      previewedChange,
     });
-    run.command({ kind: "crash", replicaId: supposed.machine });
+    run.command({ kind: "crash", replicaId: previewedChange.machine });
     run.runUntil(seconds(5));
     const stopped = formatList(stuckIn(run).map(shardName));
     expect(story?.sentence).toBe(`If m5 dies, writes to ${stopped} stop.`);

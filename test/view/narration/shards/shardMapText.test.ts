@@ -136,7 +136,7 @@ describe("a search on the shard map", () => {
   });
 
   it("distinguishes actual from predicted results", () => {
-    const [real, supposed] = [analyzeShardedSearch(answer, 1), analyzeShardedSearch(answer, 2)];
+    const [real, previewedChange] = [analyzeShardedSearch(answer, 1), analyzeShardedSearch(answer, 2)];
     expect(real.nearest.map((near) => describeNeighbourResult(near, real))).toEqual([
       "found",
       "found",
@@ -144,11 +144,11 @@ describe("a search on the shard map", () => {
       "missed",
       "missed",
     ]);
-    expect(supposed.nearest.map((near) => describeNeighbourResult(near, supposed)).slice(3)).toEqual([
+    expect(previewedChange.nearest.map((near) => describeNeighbourResult(near, previewedChange)).slice(3)).toEqual([
       "would be found",
       "would be missed",
     ]);
-    expect([0, 1, 2].map((shard) => describeShardProbe(shard, supposed))).toEqual([
+    expect([0, 1, 2].map((shard) => describeShardProbe(shard, previewedChange))).toEqual([
       "would be queried",
       "would be queried",
       "would not be queried",

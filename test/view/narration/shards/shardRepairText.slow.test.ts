@@ -38,7 +38,7 @@ function healing(shards: Partial<ShardsConfig> = {}): ShardedRun {
   return run;
 }
 
-function seen(run: ShardedRun, supposed?: HypotheticalChange) {
+function seen(run: ShardedRun, previewedChange?: HypotheticalChange) {
   const { sharded, config } = captureShardedFrame(run);
   const story = present(
     narrateShardOverview({
@@ -49,7 +49,7 @@ function seen(run: ShardedRun, supposed?: HypotheticalChange) {
       playing: true,
       virtualNow: run.at,
       playbackRate: 0.05,
-      supposed,
+      previewedChange,
     }),
     "a story",
   );
@@ -165,8 +165,12 @@ describe("the story of a cluster with automatic repair", () => {
     for (let seed = 1; seed <= caseCount(20, 2); seed += 1) {
       runSelfHealingFuzz(seed, 12, (run) => {
         const { story } = seen(run);
-        const supposed = [{ what: "dies", machine: m(2) }, { what: "joins" }, { what: "dark", zone: "a" }] as const;
-        expect([story, ...supposed.map((one) => seen(run, one).story)].flatMap(findStyleProblems)).toEqual([]);
+        const previewedChange = [
+          { what: "dies", machine: m(2) },
+          { what: "joins" },
+          { what: "dark", zone: "a" },
+        ] as const;
+        expect([story, ...previewedChange.map((one) => seen(run, one).story)].flatMap(findStyleProblems)).toEqual([]);
         const lacking = run.sharded.clusters.flatMap((cluster, shard) =>
           committedMembers(cluster).voters.some((id) => cluster.members[slotOf(id)]?.alive !== true)
             ? shardName(shard)

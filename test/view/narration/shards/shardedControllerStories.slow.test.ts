@@ -30,10 +30,10 @@ import {
 
 const crash = (id: number): Command => ({ kind: "crash", replicaId: m(id) });
 
-function look(run: ShardedRun, supposed?: HypotheticalChange) {
+function look(run: ShardedRun, previewedChange?: HypotheticalChange) {
   const { config, virtualNow, ...frame } = captureShardedFrame(run);
   const [sharded, clients] = [present(frame.sharded, "shards"), listClientSummaries(run)];
-  const state = { ...createViewStore().getState(), sharded, config, virtualNow, clients, supposed };
+  const state = { ...createViewStore().getState(), sharded, config, virtualNow, clients, previewedChange };
   return {
     ...state,
     story: present(narrateShardOverview(state), "a story"),

@@ -45,7 +45,7 @@ function scene(ask: SceneQuestion | undefined): Scene {
   return { at: seconds(1), say: "A write comes.", look: undefined, speed: 1, figure: undefined, notes: "", ask };
 }
 
-const chapter: GuidedLesson = {
+const lesson: GuidedLesson = {
   facts: { chapter: 1, question: "?", minutes: 5, lecture: undefined, takeHome: "!", tryThis: "" },
   scenes: [scene(undefined), scene(question)],
   until: seconds(5),
@@ -57,26 +57,26 @@ const plan: readonly PlannedScene[] = [
 
 const id = "lecture-1";
 if (!isLectureId(id)) throw new Error("That should be an id.");
-const presenting: Lecture = {
-  lecture: id,
+const lecture: Lecture = {
+  id,
   isBlack: false,
   began: 0,
-  chapter: undefined,
-  course: undefined,
+  timedLesson: undefined,
+  timetableStart: undefined,
   votes: {},
 };
 
 /** A lecture at the lesson's second scene, which has a question. */
 function at(step: LessonPhase): LectureState {
-  const course = { ...createLessonProgress(chapter, plan), at: 1, step };
-  return { lesson: { name: "one-write", chapter }, course, presenting, opensLesson: undefined };
+  const lessonProgress = { ...createLessonProgress(lesson, plan), sceneIndex: 1, step };
+  return { scenario: { name: "one-write", lesson }, lessonProgress, lecture, loadingScenario: undefined };
 }
 
-const free: LectureState = { lesson: undefined, course: undefined, presenting, opensLesson: undefined };
+const free: LectureState = { scenario: undefined, lessonProgress: undefined, lecture, loadingScenario: undefined };
 
 /** The state after a change of the lecture. */
 function after(state: LectureState, change: (state: LectureState) => Lecture | undefined): LectureState {
-  return { ...state, presenting: change(state) };
+  return { ...state, lecture: change(state) };
 }
 
 describe("a presenter button", () => {
@@ -107,29 +107,29 @@ describe("a presenter button", () => {
   });
 
   it.each(PRESENTER_BUTTONS)("%s only restores a blacked-out screen", (press) => {
-    const dark = { ...presenting, isBlack: true };
-    expect(resolvePresenterAction({ ...at("asking"), presenting: dark }, press)).toBe("lift");
-    expect(resolvePresenterAction({ ...free, presenting: dark }, press)).toBe("lift");
+    const dark = { ...lecture, isBlack: true };
+    expect(resolvePresenterAction({ ...at("asking"), lecture: dark }, press)).toBe("lift");
+    expect(resolvePresenterAction({ ...free, lecture: dark }, press)).toBe("lift");
   });
 
   it("waits while a lesson loads, and works as soon as it is ready", () => {
-    const opensLesson = { chapter: { ...chapter } };
+    const loadingScenario = { lesson: { ...lesson } };
     for (const before of [free, ...LESSON_PHASES.map(at)]) {
-      const opening = { ...before, opensLesson };
+      const opening = { ...before, loadingScenario };
       expect([resolvePresenterAction(opening, "next"), resolvePresenterAction(opening, "back")]).toEqual([
         "wait",
         "wait",
       ]);
       expect(resolvePresenterAction(opening, "black")).toBe("darken");
     }
-    expect(resolvePresenterAction({ ...at("coming"), opensLesson: { chapter } }, "next")).toBe("arrive");
+    expect(resolvePresenterAction({ ...at("coming"), loadingScenario: { lesson } }, "next")).toBe("arrive");
   });
 
   it("advances a lesson from its first stop to its end", () => {
-    let progress = arriveAtStop(createLessonProgress(chapter, plan));
+    let progress = arriveAtStop(createLessonProgress(lesson, plan));
     const seen: string[] = [];
     while (progress.step !== "over") {
-      const deed = resolvePresenterAction({ ...at("said"), course: progress }, "next");
+      const deed = resolvePresenterAction({ ...at("said"), lessonProgress: progress }, "next");
       seen.push(deed);
       progress = arriveAtStop(deed === "reveal" ? submitGuess(progress, undefined) : nextScene(progress));
     }
@@ -144,14 +144,14 @@ describe("hand counts", () => {
     const asking = after(at("asking"), first);
     expect(selectVotes(asking).first).toEqual([undefined, 31]);
     expect(sumVotes(selectVotes(asking).first)).toBe(31);
-    expect(after(at("answered"), first).presenting).toBe(presenting);
-    expect(after(free, first).presenting).toBe(presenting);
+    expect(after(at("answered"), first).lecture).toBe(lecture);
+    expect(after(free, first).lecture).toBe(lecture);
   });
 
   it("are kept for both rounds after the reveal", () => {
     const talked = after(after(at("asking"), first), (state) => toggleVotingRound(state, 7));
     const twice = after(talked, (state) => withCountedHands(state, 0, 12));
-    const outcome = { ...at("answered"), presenting: twice.presenting };
+    const outcome = { ...at("answered"), lecture: twice.lecture };
     expect(selectVotes(outcome)).toEqual({ first: [undefined, 31], second: [12], talkingSince: 7 });
   });
 

@@ -36,25 +36,25 @@ function aPage() {
         ...inputs.commands.filter(({ at }) => at <= now),
         { at: now, command: { kind: "crash", replicaId: r1 } } as const,
       ];
-      store.getState().noteCommandGiven({ before, at: now, end, name: `killed at ${now}` });
+      store.getState().recordChange({ before, at: now, end, name: `killed at ${now}` });
       inputs = { ...inputs, commands };
       end = now;
     },
     another: () => {
-      store.getState().rememberRun(left());
+      store.getState().recordRunOpened(left());
       seed += 1;
       enter({ inputs: { ...inputs, config: defaultRun(seed), commands: [] }, at: seconds(5) });
     },
     undo: () => {
       const saved = store.getState().undoRuns.at(-1);
       if (saved === undefined) return;
-      store.getState().takeUndo(left());
+      store.getState().recordUndo(left());
       enter(saved);
     },
     redo: () => {
       const saved = store.getState().redoRuns.at(-1);
       if (saved === undefined) return;
-      store.getState().takeRedo(left());
+      store.getState().recordRedo(left());
       enter(saved);
     },
     change: (position: number) => {
@@ -95,9 +95,9 @@ describe("branches", () => {
     const before: RunInputs = { modelVersion: MODEL_VERSION, config: defaultRun(1), commands: [step] };
     const deed = { before, at: seconds(7), end: seconds(7), name: "done" };
     const { store } = aPage();
-    store.getState().noteCommandGiven(deed);
+    store.getState().recordChange(deed);
     expect(store.getState()).toMatchObject({ branches: [], undoRuns: [{ inputs: before }] });
-    store.getState().noteCommandGiven({ ...deed, endsScript: true });
+    store.getState().recordChange({ ...deed, endsScript: true });
     expect(store.getState().branches).toEqual([{ ...FIRST_BRANCH, inputs: before, at: seconds(7) }]);
   });
 

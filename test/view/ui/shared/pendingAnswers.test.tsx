@@ -17,7 +17,7 @@ async function renderInPage<Result>(useResult: () => Result) {
   const page = await createHeadlessPage();
   await vi.waitFor(() => expect(page.store.getState().config).toBeDefined());
   await setTextQuery(page, "tent");
-  page.store.setState({ panel: "search", sheetOpen: true });
+  page.store.setState({ panel: "search", isPanelOpen: true });
   const { query } = page.store.getState();
   const askOther = () =>
     act(() => setQuery(page, { ...query, label: "other", vector: present(query.vector, "a vector").toReversed() }));

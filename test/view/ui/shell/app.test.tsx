@@ -52,11 +52,11 @@ describe("the toolbar", () => {
     const { user, store } = await renderApp({ shows: "plain" });
     await user.click(screen.getByRole("button", { name: "View: Cluster" }));
     await user.click(await screen.findByRole("menuitemcheckbox", { name: "Protocol marks", checked: false }));
-    expect(store.getState()).toMatchObject({ showsMarks: true, sheetOpen: false, footOpen: false });
+    expect(store.getState()).toMatchObject({ showsProtocolMarks: true, isPanelOpen: false, isTimelineOpen: false });
     await user.keyboard("{Escape}");
     await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
     await user.keyboard("i");
-    expect(store.getState().showsMarks).toBe(false);
+    expect(store.getState().showsProtocolMarks).toBe(false);
   });
 
   it("closes the cluster menu with a second click on its button", async () => {
@@ -69,7 +69,7 @@ describe("the toolbar", () => {
   it("asks before a step of N replaces a scenario", async () => {
     const { user, session, store } = await renderApp();
     const { inputs, at } = await session.inputs();
-    act(() => store.setState({ lesson: { name: "a", title: "A", about: "", inputs, at, speed: 1 } }));
+    act(() => store.setState({ scenario: { name: "a", title: "A", about: "", inputs, at, speed: 1 } }));
     await user.click((await openClusterMenu(user)).getByRole("button", { name: "Increase N" }));
     expect(await screen.findByRole("button", { name: "From the beginning" })).toBeVisible();
     expect(session.opened).toEqual([]);
@@ -317,7 +317,7 @@ describe("the partition panel", () => {
 
   it.each(["{Enter}", "{Escape}"])("gives back the previous panel and the focus after %s", async (key) => {
     const { user, store } = await renderApp();
-    act(() => store.getState().setPanel("events"));
+    act(() => store.getState().openPanel("events"));
     const opener = screen.getByRole("button", { name: /^replica r2/ });
     act(() => opener.focus());
     await user.keyboard("p");

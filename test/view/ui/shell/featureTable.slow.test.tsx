@@ -121,7 +121,7 @@ function onPage(
     await (typeof open === "string" ? performAction(actionById(open), page) : open(page));
     const state = page.store.getState();
     if (typeof open === "string") expect(getUnavailableReason(actionById(open), state)).toBe(state.notice?.text);
-    expect(state.dialog === undefined && state.picture === "stage").toBe(state.notice !== undefined);
+    expect(state.dialog === undefined && state.view === "stage").toBe(state.notice !== undefined);
     if (state.notice === undefined) await check(page);
     return state.notice?.text;
   };
@@ -174,9 +174,9 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
     withActions({ do: "setQueueTimeout", queueTimeout: "1s" }),
     withActions({ do: "setQueueOrder", queueOrder: "readsLast" }),
     withOption({ queueOrder: "readsLast" }),
-    withScene({ picture: "load" }),
+    withScene({ view: "load" }),
   ],
-  backups: [withActions({ do: "backup" }, { at: "2s", do: "restoreBackup" }), withScene({ picture: "backups" })],
+  backups: [withActions({ do: "backup" }, { at: "2s", do: "restoreBackup" }), withScene({ view: "backups" })],
   scriptedRead: [withActions({ do: "read", id: "p-001" })],
   bulkDelete: [withActions({ do: "deleteCategory", category: "Tents" })],
   reembedding: [withActions({ do: "reembed" })],
@@ -200,12 +200,12 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   hedgeChange: [withActions({ do: "setHedgeAfter", hedgeAfter: "100ms" })],
   healing: [healing],
   history: [
-    withScene({ picture: "history", item: "p-001" }),
+    withScene({ view: "history", item: "p-001" }),
     onPage("view-history", async ({ session }) =>
       expect(await session.ask("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
     ),
   ],
-  logs: [withScene({ picture: "logs" }), onPage("view-logs", showsRole("img", <Diagram name="logs" />))],
+  logs: [withScene({ view: "logs" }), onPage("view-logs", showsRole("img", <Diagram name="logs" />))],
   spacetime: [
     onPage("view-spacetime", async ({ session }) => {
       const { events } = await session.ask("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });
@@ -275,7 +275,7 @@ it("tries every command that needs a feature", () => {
 it("closes a view that the next run lacks, and Undo brings the view back", async () => {
   const page = await openPage(CLUSTERS.leaderless);
   const expectView = (mode: string, picture: string) =>
-    vi.waitFor(() => expect(page.store.getState()).toMatchObject({ picture, config: { cluster: { mode } } }));
+    vi.waitFor(() => expect(page.store.getState()).toMatchObject({ view: picture, config: { cluster: { mode } } }));
   await performAction(actionById("view-conflicts"), page);
   await performAction(actionById("startAfresh"), page);
   await expectView("quorum", "stage");

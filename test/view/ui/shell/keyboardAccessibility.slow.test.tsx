@@ -68,13 +68,13 @@ describe("a view that replaces another", () => {
   it("returns focus to its opener or to the next-step button", async () => {
     const { user, store } = await renderApp({ shows: "plain", frame: leaderlessTrouble });
     act(() => menuButton().focus());
-    act(() => store.getState().showPicture("map"));
+    act(() => store.getState().openView("map"));
     const tool = await screen.findByRole("button", { name: "Zoom in" });
     act(() => tool.focus());
     await user.keyboard("{Escape}");
     await waitFor(() => expect(menuButton()).toHaveFocus());
     act(() => document.querySelector<HTMLElement>(".steps-button")?.focus());
-    act(() => store.getState().showPicture("rules"));
+    act(() => store.getState().openView("rules"));
     await waitFor(() => expect(screen.getByRole("region", { name: "Conflict resolution" })).toHaveFocus());
     await user.keyboard("{Escape}");
     await waitFor(() => expect(document.querySelector(".steps-button")).toHaveFocus());

@@ -40,17 +40,17 @@ it("closes things in the reverse order of their opening", async () => {
   const page = await openPage();
   const { store } = page;
   store.subscribe(() => countBackLayers(store));
-  const { showPicture, setPanel, select, notify } = store.getState();
+  const { openView, openPanel, select, notify } = store.getState();
   const openers = [
-    ...(["both", "map", "backups"] as const).map((picture) => () => showPicture(picture)),
-    () => setPanel("search"),
-    () => store.setState({ footOpen: true }),
+    ...(["both", "map", "backups"] as const).map((picture) => () => openView(picture)),
+    () => openPanel("search"),
+    () => store.setState({ isTimelineOpen: true }),
     () => select({ kind: "replica", replicaId: r2 }),
     () => notify("Something."),
   ];
   const look = () => {
-    const { picture, sheetOpen, footOpen, selection, notice } = store.getState();
-    return { picture, sheetOpen, footOpen, selection, notice };
+    const { view, isPanelOpen, isTimelineOpen, selection, notice } = store.getState();
+    return { view, isPanelOpen, isTimelineOpen, selection, notice };
   };
   fc.assert(
     fc.property(fc.shuffledSubarray(openers, { minLength: 2 }), (steps) => {
@@ -70,7 +70,7 @@ it("closes things in the reverse order of their opening", async () => {
 
 it("moves a reopened view to the top, and forgets covered views that a new run lacks", async () => {
   const page = await openPage();
-  for (const picture of ["map", "both", "spacetime", "map"] as const) page.store.getState().showPicture(picture);
+  for (const picture of ["map", "both", "spacetime", "map"] as const) page.store.getState().openView(picture);
   expect(listOpenViews(page.store.getState())).toEqual(["spacetime", "map"]);
   await toggleSharding(page);
   await vi.waitFor(() => expect(listOpenViews(page.store.getState())).toEqual(["map"]));
@@ -79,13 +79,13 @@ it("moves a reopened view to the top, and forgets covered views that a new run l
 const event = { kind: "event", at: seconds(1), event: 7 } as const;
 
 it.each<Partial<ViewState>>([
-  { picture: "stage", selection: { kind: "replica", replicaId: r2 } },
-  { picture: "history", chosenItem: "p-082" },
-  { picture: "spacetime", spacetimeSelection: event, why: event },
-  { picture: "map", mapReplica: r2 },
-  { picture: "map", mapPair: [r2, r1] },
+  { view: "stage", selection: { kind: "replica", replicaId: r2 } },
+  { view: "history", chosenItem: "p-082" },
+  { view: "spacetime", spacetimeSelection: event, why: event },
+  { view: "map", mapReplica: r2 },
+  { view: "map", mapPair: [r2, r1] },
   {
-    picture: "compare",
+    view: "compare",
     compareChoices: { basis: "beginning", seconds: 10, columns: inEveryMode(healthyTrio.config.cluster).slice(1) },
   },
 ])("keeps the selection of $picture in a link", async (selected) => {
@@ -102,20 +102,20 @@ it("keeps the map's query and the open shard in a link", async () => {
   await toggleSharding(page);
   await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
   await openShard(page, 2);
-  page.store.getState().showPicture("logs");
-  expect(await openInOtherPage(page)).toMatchObject({ shard: 2, picture: "logs" });
+  page.store.getState().openView("logs");
+  expect(await openInOtherPage(page)).toMatchObject({ shard: 2, view: "logs" });
 });
 
 it("does not open a requested view that was closed while its run opened", async () => {
   const page = await openPage();
-  const saved = { ...(await captureOpenRun(page)), picture: "logs" };
+  const saved = { ...(await captureOpenRun(page)), view: "logs" };
   history.replaceState(null, "", "?view=logs");
   await openWithRequestedView(page, async () => {
     expect(countBackLayers(page.store)).toBe(1);
     closeTopmostLayer(page);
     await openRunContent(page, saved, false);
   });
-  expect([page.store.getState().picture, location.search]).toEqual(["stage", ""]);
+  expect([page.store.getState().view, location.search]).toEqual(["stage", ""]);
 });
 
 it("keeps a drill's table below another view through a reload", async () => {
@@ -124,7 +124,7 @@ it("keeps a drill's table below another view through a reload", async () => {
   saveShownDrill("drill=1.A");
   await openWithRequestedView(page, async () => undefined);
   saveShownDrill(undefined);
-  expect(page.store.getState()).toMatchObject({ picture: "logs", coveredViews: ["drill"], drillLink: "drill=1.A" });
+  expect(page.store.getState()).toMatchObject({ view: "logs", coveredViews: ["drill"], drillLink: "drill=1.A" });
 });
 
 it("opens a run whose selection cannot be read", async () => {
@@ -152,7 +152,7 @@ it.each([
   history.replaceState(null, "", `?seed=3&view=${name}`);
   await openWithRequestedView(page, async () => undefined);
   expect(page.store.getState().notice?.text).toContain(problem);
-  expect([page.store.getState().picture, location.search]).toEqual(["stage", "?seed=3"]);
+  expect([page.store.getState().view, location.search]).toEqual(["stage", "?seed=3"]);
 });
 
 it.each([

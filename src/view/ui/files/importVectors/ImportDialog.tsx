@@ -135,10 +135,10 @@ function startImportedRun(services: AppServices, { table, cutCount }: EmbeddedFi
     withVectors(services, table, async () => {
       await startRun(services, inputs, INITIAL_PLAYHEAD_TIME, notice);
       // This message stays until it is dismissed, because the user may have left during the embedding.
-      if (cut !== undefined) state.notifyToStay(cut);
+      if (cut !== undefined) state.notifyUntilDismissed(cut);
       if (findTextEmbedder(data) === undefined) return;
       showSearch(services);
-      services.store.setState({ searchFocus: state.searchFocus + 1 });
+      services.store.setState({ searchFocusRequests: state.searchFocusRequests + 1 });
     }),
   );
   void storeVectors(table);

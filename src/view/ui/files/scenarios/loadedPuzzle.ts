@@ -6,8 +6,8 @@ import type { LoadedScenario } from "../../../store/uiState.ts";
 
 export type LoadedPuzzle = LoadedScenario & { readonly puzzle: Puzzle };
 
-export function isLoadedPuzzle(lesson: LoadedScenario | undefined): lesson is LoadedPuzzle {
-  return lesson?.puzzle !== undefined;
+export function isLoadedPuzzle(scenario: LoadedScenario | undefined): scenario is LoadedPuzzle {
+  return scenario?.puzzle !== undefined;
 }
 
 /** `inputs` must describe the unsolved run. */

@@ -105,7 +105,7 @@ export function parseScenarioRun(text: string, name: string, choices: ScenarioOv
     inputs,
     at: view.at,
     speed: view.speed,
-    chapter: decodeLesson(file),
+    lesson: decodeLesson(file),
     warning,
   };
 }

@@ -19,12 +19,12 @@ import type { AppServices } from "../hooks/appContext.ts";
 
 /** Ends the presentation but keeps its vote counts. */
 export function stopPresenting({ store }: Pick<AppServices, "store">): void {
-  store.setState(({ presenting }) => ({
-    presents: false,
-    presenting: presenting && {
-      ...presenting,
+  store.setState(({ lecture }) => ({
+    isPresenting: false,
+    lecture: lecture && {
+      ...lecture,
       isBlack: false,
-      classSession: presenting.classSession && { ...presenting.classSession, showsCode: false },
+      classSession: lecture.classSession && { ...lecture.classSession, showsCode: false },
     },
   }));
 }
@@ -44,7 +44,7 @@ const MODAL_LAYERS: readonly Layer[] = [
 
 /** During a presentation, Escape closes no notices, because they disappear by themselves. */
 const NOTICE_LAYER: Layer = {
-  isOpen: ({ notice, presents }) => notice !== undefined && !presents,
+  isOpen: ({ notice, isPresenting }) => notice !== undefined && !isPresenting,
   close: ({ store }) => store.getState().dismissNotice(),
   isSubtle: true,
 };
@@ -70,7 +70,10 @@ const ORDERED_LAYERS: readonly Layer[] = [
     close: ({ store }) => store.getState().select(undefined),
     isSubtle: true,
   },
-  { isOpen: ({ supposed }) => supposed !== undefined, close: ({ store }) => store.setState({ supposed: undefined }) },
+  {
+    isOpen: ({ previewedChange }) => previewedChange !== undefined,
+    close: ({ store }) => store.setState({ previewedChange: undefined }),
+  },
   {
     isOpen: ({ shard }) => shard !== undefined,
     // A view of the shard closes first, even if a reload has opened the view before its shard.
@@ -81,10 +84,10 @@ const ORDERED_LAYERS: readonly Layer[] = [
   },
   { isOpen: (state) => selectInspected(state) !== undefined, close: ({ store }) => closeInspector(store) },
   { isOpen: isPartitionPanelOpen, close: ({ store }) => closePartitionPanel(store) },
-  { isOpen: (state) => selectLastingPanel(state).sheetOpen, close: ({ store }) => store.getState().closePanel() },
-  { isOpen: ({ footOpen }) => footOpen, close: ({ store }) => store.setState({ footOpen: false }) },
-  { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
-  { isOpen: ({ presents }) => presents, close: stopPresenting },
+  { isOpen: (state) => selectLastingPanel(state).isPanelOpen, close: ({ store }) => store.getState().closePanel() },
+  { isOpen: ({ isTimelineOpen }) => isTimelineOpen, close: ({ store }) => store.setState({ isTimelineOpen: false }) },
+  { isOpen: ({ shownViolation }) => shownViolation !== undefined, close: returnToLive },
+  { isOpen: ({ isPresenting }) => isPresenting, close: stopPresenting },
   { isOpen: isWatchingDrillRun, close: showDrill },
 ];
 
@@ -95,10 +98,14 @@ const OUTER_LAYERS: readonly Layer[] = [
     close: async (services) => (await import("../../teaching/lessons/sandbox.ts")).leaveSandbox(services),
   },
   {
-    isOpen: ({ lesson }) => lesson !== undefined && lesson.drillResult === undefined,
+    isOpen: ({ scenario }) => scenario !== undefined && scenario.drillResult === undefined,
     close: (services) => leaveLessons(services),
   },
-  { isOpen: ({ endsSteps }) => !endsSteps, close: ({ store }) => store.setState({ endsSteps: true }), isSubtle: true },
+  {
+    isOpen: ({ areSuggestionsDismissed }) => !areSuggestionsDismissed,
+    close: ({ store }) => store.setState({ areSuggestionsDismissed: true }),
+    isSubtle: true,
+  },
 ];
 
 interface LayerOrder {
@@ -116,14 +123,14 @@ function updateLayerOrder(store: ViewStore): readonly Layer[] {
   const views = listUserViews(state);
   const opened = ORDERED_LAYERS.filter((layer) => !known.includes(layer));
   const isViewReplaced =
-    views.at(-1) === state.picture && state.picture !== before.picture && views.length === listUserViews(before).length;
+    views.at(-1) === state.view && state.view !== before.view && views.length === listUserViews(before).length;
   const replaced = [
     ...(state.notice === before.notice ? [] : [NOTICE_LAYER]),
     ...(isViewReplaced ? VIEW_LAYERS.slice(views.length - 1) : []),
   ];
   const all = [...replaced, ...opened, ...known].filter(({ isOpen }) => isOpen(state));
   // Compare and the drill hide whatever opens behind them, except a notice.
-  const visible = isPageView(state.picture)
+  const visible = isPageView(state.view)
     ? all.filter((layer) => layer === NOTICE_LAYER || layer === VIEW_LAYERS[views.length - 1])
     : [];
   const layers = [...new Set([...visible, ...all])];

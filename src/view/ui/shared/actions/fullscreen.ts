@@ -8,7 +8,7 @@ export function enterFullscreen(): void {
 
 /** Starts the presentation. A second call ends it, unless full screen has been left and can be restored. */
 export function togglePresentation(services: AppServices): void {
-  if (!services.store.getState().presents) services.store.setState({ presents: true });
+  if (!services.store.getState().isPresenting) services.store.setState({ isPresenting: true });
   else if (document.fullscreenEnabled && document.fullscreenElement === null) enterFullscreen();
   else stopPresenting(services);
 }

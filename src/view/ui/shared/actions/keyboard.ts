@@ -46,7 +46,7 @@ function listenToSpace(services: AppServices, isByPointer: () => boolean, signal
     const isOnButton = isByPointer() && focused instanceof Element && focused.matches(PRESSABLE_SELECTOR);
     const state = services.store.getState();
     const isFree =
-      !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isPageView(state.picture);
+      !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isPageView(state.view);
     isHeld = toShortcutKey(event) === "Space" && isOnButton && isFree;
     if (!isHeld) return;
     event.preventDefault();
@@ -70,10 +70,11 @@ function listenToKeys(services: AppServices): () => void {
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Tab" || event.key.startsWith("Arrow")) reachedByPointer = false;
     const key = toShortcutKey(event);
-    const { dialog, singleKeys } = services.store.getState();
+    const { dialog, hasSingleKeyShortcuts } = services.store.getState();
     if (event.defaultPrevented || event.isComposing || event.repeat || dialog !== undefined) return;
     // With speech input, a single letter may be part of a word (WCAG 2.1.4).
-    if (isKeyHandledByTarget(event.target, key, reachedByPointer) || (key.length === 1 && !singleKeys)) return;
+    if (isKeyHandledByTarget(event.target, key, reachedByPointer) || (key.length === 1 && !hasSingleKeyShortcuts))
+      return;
     const action = ACTIONS.find((known) => known.key === key);
     if (action === undefined || closesPageView(action, services.store.getState())) return;
     if (key !== "Escape") event.preventDefault();

@@ -14,7 +14,7 @@ import { performAction } from "./performAction.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 function whyPageBlocked(state: ViewState, inPuzzle: string): string | undefined {
-  if (state.opensLesson !== undefined) return "A lesson is opening.";
+  if (state.loadingScenario !== undefined) return "A lesson is opening.";
   return isPuzzleOpen(state) ? inPuzzle : getCompareBlockedReason(state);
 }
 
@@ -24,7 +24,7 @@ const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
   map: {
     // The shard map shows which items the last search missed, so it can give away an answer.
     whyBlocked: (state) =>
-      state.picture !== "map" && isShardOverview(state) ? getCompareBlockedReason(state) : undefined,
+      state.view !== "map" && isShardOverview(state) ? getCompareBlockedReason(state) : undefined,
   },
   conflicts: { whyBlocked: getCompareBlockedReason },
   compare: {
@@ -40,7 +40,7 @@ const EXCEPTIONS: Readonly<Partial<Record<ViewName, Partial<ActionRecord>>>> = {
 };
 
 export function getViewAction(name: ViewName): Action {
-  const { picture, label, title = label, key, description, synonyms } = VIEWS[name];
+  const { view, label, title = label, key, description, synonyms } = VIEWS[name];
   return {
     id: `view-${name}`,
     name: title,
@@ -48,19 +48,19 @@ export function getViewAction(name: ViewName): Action {
     group: "View",
     help: { description, synonyms: [...synonyms, "view"] },
     isAllowed: hasConfig,
-    whyUnavailable: (state) => whyViewUnavailable(state, picture),
+    whyUnavailable: (state) => whyViewUnavailable(state, view),
     keepsPage: true,
     perform: ({ store }) => {
       const state = store.getState();
-      if (getViewName(state.picture) === name) state.closeView();
-      else state.showPicture(picture);
+      if (getViewName(state.view) === name) state.closeView();
+      else state.openView(view);
     },
     ...EXCEPTIONS[name],
   };
 }
 
 /** Shows a view unless it is shown already. If it is unavailable, a notice says why. */
-export async function openView(services: AppServices, picture: MainViewName): Promise<void> {
-  const name = getViewName(picture);
-  if (getViewName(services.store.getState().picture) !== name) await performAction(getViewAction(name), services);
+export async function openView(services: AppServices, view: MainViewName): Promise<void> {
+  const name = getViewName(view);
+  if (getViewName(services.store.getState().view) !== name) await performAction(getViewAction(name), services);
 }

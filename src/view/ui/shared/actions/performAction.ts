@@ -27,8 +27,8 @@ export function whyActionUnavailable({ feature, whyUnavailable }: Action, state:
 }
 
 /** True if Compare or the drill hides what the action acts on. */
-export function closesPageView({ keepsPage }: Action, { picture }: ViewState): boolean {
-  return isPageView(picture) && keepsPage !== true && keepsPage !== picture;
+export function closesPageView({ keepsPage }: Action, { view }: ViewState): boolean {
+  return isPageView(view) && keepsPage !== true && keepsPage !== view;
 }
 
 /** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */

@@ -99,7 +99,8 @@ export const TIME_ACTIONS = {
     help: { description: "Enter a time on the timeline", synonyms: ["seek", "jump"] },
     isAllowed: hasRun,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.setState(({ clockFocus }) => ({ clockFocus: clockFocus + 1 })),
+    perform: ({ store }) =>
+      store.setState(({ clockFocusRequests }) => ({ clockFocusRequests: clockFocusRequests + 1 })),
   },
   branches: {
     name: "Branches of this run…",

@@ -46,7 +46,7 @@ export function bufferKey(event: KeyboardEvent): void {
  */
 export function installTypeAhead(store: ViewStore, signal: AbortSignal): void {
   const stop = store.subscribe((now, before) => {
-    if (now.searchFocus > before.searchFocus) startTypeAhead();
+    if (now.searchFocusRequests > before.searchFocusRequests) startTypeAhead();
   });
   window.addEventListener("keydown", bufferKey, { capture: true, signal });
   window.addEventListener("pointerdown", takeBufferedTyping, { capture: true, signal });

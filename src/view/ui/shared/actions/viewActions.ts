@@ -27,7 +27,7 @@ function opensPanel(panel: PanelName): ActionBehaviour {
     isAllowed: (state) => hasConfig(state) && !isShardOverview(state),
     notAllowedReason: UNAVAILABLE.shardOverview,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.getState().setPanel(panel),
+    perform: ({ store }) => store.getState().openPanel(panel),
   };
 }
 
@@ -35,10 +35,10 @@ function opensPanel(panel: PanelName): ActionBehaviour {
 function stepsWhatIf(key: keyof typeof WHAT_IF_SHORTCUTS): ActionBehaviour {
   return {
     key,
-    isAllowed: ({ dragging }) => dragging !== undefined,
-    isKeyListed: ({ dragging }) => (dragging?.chosen.length ?? 0) > 0,
+    isAllowed: ({ whatIf }) => whatIf !== undefined,
+    isKeyListed: ({ whatIf }) => (whatIf?.chosen.length ?? 0) > 0,
     keepsPreview: true,
-    perform: (services) => updateWhatIf(services, (dragging) => applyWhatIfKey(dragging, WHAT_IF_SHORTCUTS[key])),
+    perform: (services) => updateWhatIf(services, (whatIf) => applyWhatIfKey(whatIf, WHAT_IF_SHORTCUTS[key])),
   };
 }
 
@@ -54,7 +54,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.setState(({ showsMarks }) => ({ showsMarks: !showsMarks })),
+    perform: ({ store }) => store.setState(({ showsProtocolMarks }) => ({ showsProtocolMarks: !showsProtocolMarks })),
   },
   timeline: {
     name: "Timeline",
@@ -63,7 +63,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "unavailable",
-    perform: ({ store }) => store.setState(({ footOpen }) => ({ footOpen: !footOpen })),
+    perform: ({ store }) => store.setState(({ isTimelineOpen }) => ({ isTimelineOpen: !isTimelineOpen })),
   },
   present: {
     name: "Present",
@@ -104,13 +104,13 @@ export const VIEW_ACTIONS = {
     whenPresenting: "keepsKey",
     isKeyListed: isShardOverview,
     perform: ({ store }) => {
-      const { supposed, ...state } = store.getState();
-      const before = supposed?.what === "dies" ? supposed.machine : undefined;
+      const { previewedChange, ...state } = store.getState();
+      const before = previewedChange?.what === "dies" ? previewedChange.machine : undefined;
       // A machine that has died since it was marked counts as not marked, so another one is marked.
       const isOpen =
         state.sharded !== undefined && summarizeMachines(state.sharded).some(({ id, isUp }) => isUp && id === before);
       const machine = isOpen ? undefined : pickMachineToKill(state);
-      store.setState({ supposed: machine && { what: "dies", machine } });
+      store.setState({ previewedChange: machine && { what: "dies", machine } });
     },
   },
   theme: {

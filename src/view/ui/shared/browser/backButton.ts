@@ -35,11 +35,11 @@ async function reopenViews(
 ): Promise<void> {
   const state = services.store.getState();
   const open = listAddressedViews(state);
-  const missing = views.filter((picture) => !open.includes(picture));
+  const missing = views.filter((view) => !open.includes(view));
   const opensShard = shard !== undefined && state.shard === undefined && shard < (state.sharded?.shards.length ?? 0);
   if (opensShard) state.showShard(shard);
   else if (missing.length === 0) history.forward();
-  for (const picture of missing) await openView(services, picture);
+  for (const view of missing) await openView(services, view);
 }
 
 /** Returns a function that stops listening. */

@@ -10,10 +10,10 @@ const UPDATED_MESSAGE = "Replicascope has been updated since your last visit.";
  * text, as the one at the end of a lesson does, the text comes back after it.
  */
 function notifyWhenIdle(store: ViewStore, text: string, say: () => void): void {
-  const look = ({ notice, lesson, presents }: ViewState, before?: ViewState) => {
+  const look = ({ notice, scenario, isPresenting }: ViewState, before?: ViewState) => {
     if (notice !== undefined) return;
     if (before?.notice?.text === text) stop();
-    else if (lesson === undefined && !presents) say();
+    else if (scenario === undefined && !isPresenting) say();
   };
   const stop = store.subscribe(look);
   look(store.getState());
@@ -40,7 +40,9 @@ export async function enableOfflineSupport(store: ViewStore): Promise<void> {
   // The message lists the files of the version just cached. If this script is not among them, that version is newer.
   serviceWorker.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     if (Array.isArray(data) && !data.includes(import.meta.url)) {
-      notifyWhenIdle(store, UPDATE_AVAILABLE_MESSAGE, () => store.getState().notifyToStay(UPDATE_AVAILABLE_MESSAGE));
+      notifyWhenIdle(store, UPDATE_AVAILABLE_MESSAGE, () =>
+        store.getState().notifyUntilDismissed(UPDATE_AVAILABLE_MESSAGE),
+      );
     }
   });
   try {

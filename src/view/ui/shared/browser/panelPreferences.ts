@@ -24,21 +24,27 @@ export function getInitialPanels(address: Pick<Location, "search" | "hash">): Ui
 }
 
 function selectPanels(state: ViewState): UiPreferences {
-  const { showsMarks, footOpen, singleKeys } = state;
-  return { all: showsMarks, panel: selectLastingPanel(state).sheetOpen, foot: footOpen, keys: singleKeys };
+  const { showsProtocolMarks, isTimelineOpen, hasSingleKeyShortcuts } = state;
+  return {
+    all: showsProtocolMarks,
+    panel: selectLastingPanel(state).isPanelOpen,
+    foot: isTimelineOpen,
+    keys: hasSingleKeyShortcuts,
+  };
 }
 
 /** Opens the initial panels and saves later changes. Returns a function that stops saving. */
 export function syncPanelPreferences(store: ViewStore, address: Pick<Location, "search" | "hash">): () => void {
   const { all, panel, foot, keys } = getInitialPanels(address);
   // A link to a search or a followed item may have opened the panel already.
-  const sheetOpen = panel || store.getState().sheetOpen;
-  store.setState({ showsMarks: all, sheetOpen, footOpen: foot, singleKeys: keys });
+  const isPanelOpen = panel || store.getState().isPanelOpen;
+  store.setState({ showsProtocolMarks: all, isPanelOpen, isTimelineOpen: foot, hasSingleKeyShortcuts: keys });
   const isKept = isPlainVisit(address);
   return store.subscribe((now, before) => {
     // The choice of single-letter shortcuts is always stored.
-    if (now.singleKeys !== before.singleKeys) saveUiPreferences({ ...loadUiPreferences(), keys: now.singleKeys });
-    if (!isKept || now.lesson !== undefined || now.presents) return;
+    if (now.hasSingleKeyShortcuts !== before.hasSingleKeyShortcuts)
+      saveUiPreferences({ ...loadUiPreferences(), keys: now.hasSingleKeyShortcuts });
+    if (!isKept || now.scenario !== undefined || now.isPresenting) return;
     const [left, right] = [selectPanels(now), selectPanels(before)];
     if (left.all !== right.all || left.panel !== right.panel || left.foot !== right.foot) saveUiPreferences(left);
   });

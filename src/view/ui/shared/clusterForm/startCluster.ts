@@ -48,10 +48,10 @@ export function stepReplicaCount(services: AppServices, by: number): Promise<voi
     const open = inputs.commands.length === 0 ? inputs.config : shown;
     const replicaCount = open.cluster.replicaCount + by;
     const { setup, problems, warnings } = resizeSetup(describeConfig(open), replicaCount);
-    const { notify, lesson, openDialog } = services.store.getState();
+    const { notify, scenario, openDialog } = services.store.getState();
     if (setup === undefined) return notify(`N cannot be ${replicaCount}. ${Object.values(problems).join(" ")}`);
     const config = configForStage(setup, open);
-    const needsConsent = lesson !== undefined || warnings.length > 0 || inputs.commands.some(({ script }) => script);
+    const needsConsent = scenario !== undefined || warnings.length > 0 || inputs.commands.some(({ script }) => script);
     if (needsConsent && config.shards === undefined) return await proposeNewRun(services, { replicaCount }, config);
     const size = `${plural(replicaCount, "replica")}${config.shards === undefined ? "" : " per shard"}`;
     const run = { inputs: createRunInputs(config), at: INITIAL_PLAYHEAD_TIME };

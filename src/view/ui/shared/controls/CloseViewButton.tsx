@@ -5,6 +5,6 @@ import { useView } from "../hooks/appContext.ts";
 import { IconButton } from "./IconButton.tsx";
 
 export function CloseViewButton(): ReactNode {
-  const showPicture = useView((state) => state.showPicture);
-  return <IconButton name="Back to the cluster" Icon={X} size={20} onClick={() => showPicture("stage")} />;
+  const openView = useView((state) => state.openView);
+  return <IconButton name="Back to the cluster" Icon={X} size={20} onClick={() => openView("stage")} />;
 }

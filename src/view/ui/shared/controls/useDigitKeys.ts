@@ -8,8 +8,8 @@ export function useDigitKeys(onDigit: (digit: number) => boolean): void {
   const { store } = useServices();
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const key = toShortcutKey(event);
-    const { singleKeys, dialog } = store.getState();
-    if (!/^[1-9]$/.test(key) || event.defaultPrevented || !singleKeys || dialog !== undefined) return;
+    const { hasSingleKeyShortcuts, dialog } = store.getState();
+    if (!/^[1-9]$/.test(key) || event.defaultPrevented || !hasSingleKeyShortcuts || dialog !== undefined) return;
     if (event.repeat || isKeyHandledByTarget(event.target, key, false)) return;
     if (onDigit(Number(key))) event.preventDefault();
   });

@@ -20,7 +20,7 @@ export function usePublishStory({ sentence, reason, question, warnsOfLoss }: Sho
  */
 export function getCurrentStory(state: ViewState): ShownStory | undefined {
   if (state.shownStory !== undefined && !isExploringLesson(state)) return state.shownStory;
-  if (isLessonOpen(state) || state.opensLesson !== undefined || state.sharded !== undefined) return undefined;
+  if (isLessonOpen(state) || state.loadingScenario !== undefined || state.sharded !== undefined) return undefined;
   const { sentence, reason } = selectStory(state);
   return { sentence, reason };
 }

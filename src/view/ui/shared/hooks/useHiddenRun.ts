@@ -13,8 +13,8 @@ function needsStage(now: ViewState, before: ViewState): boolean {
   const isChanged =
     now.undoRuns.at(-1) !== before.undoRuns.at(-1) &&
     now.undoRuns.length >= before.undoRuns.length &&
-    now.undoRuns.at(-1)?.lesson?.drillResult === undefined;
-  return isChanged || now.opensLesson !== undefined || now.settingToFocus !== before.settingToFocus;
+    now.undoRuns.at(-1)?.scenario?.drillResult === undefined;
+  return isChanged || now.loadingScenario !== undefined || now.settingToFocus !== before.settingToFocus;
 }
 
 /** The pages whose own run was playing when it was hidden. This outlasts a switch between the two views. */
@@ -26,21 +26,21 @@ export function useHiddenRun(services: AppServices): void {
     // A run may also start to play later, because the user's own run is restored behind the view.
     const pause = (state: ViewState, wasPlaying: boolean): void => {
       if (!state.playing) return;
-      if (!wasPlaying && state.lesson?.drillResult === undefined) interrupted.add(services);
+      if (!wasPlaying && state.scenario?.drillResult === undefined) interrupted.add(services);
       void notifyOnError(services, () => session.pause());
     };
     pause(store.getState(), false);
     const unsubscribe = store.subscribe((now, before) => {
-      if (!isPageView(now.picture)) return;
+      if (!isPageView(now.view)) return;
       if (needsStage(now, before)) closePageViews(services);
       else pause(now, before.playing);
     });
     return () => {
       unsubscribe();
       const state = store.getState();
-      if (isWatchingDrillRun(state) || isPageView(state.picture)) return;
+      if (isWatchingDrillRun(state) || isPageView(state.view)) return;
       // A lesson or puzzle that was started from here decides for itself when it plays.
-      if (interrupted.delete(services) && state.opensLesson === undefined)
+      if (interrupted.delete(services) && state.loadingScenario === undefined)
         void notifyOnError(services, () => session.play());
     };
   }, [services]);

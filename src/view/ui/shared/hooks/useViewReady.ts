@@ -10,8 +10,8 @@ export function useWaitForView(stepKey: string | undefined): void {
   const { store } = useServices();
   useLayoutEffect(() => {
     if (stepKey === undefined) return undefined;
-    store.setState({ awaitsPicture: true });
-    const release = () => store.setState({ awaitsPicture: false });
+    store.setState({ isAwaitingView: true });
+    const release = () => store.setState({ isAwaitingView: false });
     const timer = setTimeout(release, VIEW_READY_TIMEOUT_MS);
     return () => {
       clearTimeout(timer);
@@ -23,8 +23,8 @@ export function useWaitForView(stepKey: string | undefined): void {
 /** Releases the delayed text once `isReady` is true. */
 export function useReportViewReady(isReady: boolean): void {
   const { store } = useServices();
-  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   useEffect(() => {
-    if (isReady && isAwaited) store.setState({ awaitsPicture: false });
+    if (isReady && isAwaited) store.setState({ isAwaitingView: false });
   }, [store, isReady, isAwaited]);
 }

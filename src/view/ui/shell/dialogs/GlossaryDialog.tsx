@@ -19,7 +19,7 @@ export function GlossaryDialog({ initialTerm }: { readonly initialTerm: string |
       wide
       focus={initialTerm === undefined ? undefined : list}
       // A lesson that is opening takes the focus itself.
-      returnsFocus={() => store.getState().opensLesson === undefined}
+      returnsFocus={() => store.getState().loadingScenario === undefined}
     >
       <InputField label="Find a term" inputMode="search" value={query} onText={setQuery} />
       <p className="note" role="status">

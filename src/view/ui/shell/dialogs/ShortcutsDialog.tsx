@@ -33,7 +33,7 @@ function selectRow(shown: ViewState): KeyRow {
 
 /** The shortcuts of a group. The keys that select a replica share one row. */
 function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
-  const numbers = shown.dragging?.chosen.length ?? 0;
+  const numbers = shown.whatIf?.chosen.length ?? 0;
   const nameOf = (action: Action) =>
     action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, shown);
   const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
@@ -46,15 +46,15 @@ function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
 export function ShortcutsDialog() {
   const { store } = useServices();
   const sections = useEqualView((state) => groups.map((group) => ({ group, rows: buildRows(group, state) })));
-  const singleKeys = useView((state) => state.singleKeys);
+  const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
   // Focus the dialog rather than the switch, or pressing Space to scroll would disable the shortcuts.
   return (
     <DialogFrame title="Keyboard shortcuts" wide focus="dialog">
       <SwitchField
         label="Single-key shortcuts"
         note="Turn these off if you use speech input or often press keys by accident."
-        on={singleKeys}
-        onChange={(on) => store.setState({ singleKeys: on })}
+        on={hasSingleKeyShortcuts}
+        onChange={(on) => store.setState({ hasSingleKeyShortcuts: on })}
       />
       <div className="columns rows gap-4">
         {sections.map(({ group, rows }) => (

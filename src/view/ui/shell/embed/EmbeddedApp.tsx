@@ -42,20 +42,20 @@ import ShardMap from "../../views/map/shardMap/ShardMap.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
 
 /** A history is of no use without reads and writes, so its Write panel takes the place of the story. */
-function showsWritePanel({ sheetOpen, panel, picture }: ViewState): boolean {
-  return sheetOpen && panel === "write" && picture === "history";
+function showsWritePanel({ isPanelOpen, panel, view }: ViewState): boolean {
+  return isPanelOpen && panel === "write" && view === "history";
 }
 
 /** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
 function useBlockPanels({ store }: AppServices): void {
   useEffect(() => {
     const block = (state: ViewState, before: ViewState = state): void => {
-      const { sheetOpen, picture, notify } = state;
-      if (showsWritePanel(state) || (!sheetOpen && VIEWS[getViewName(picture)].fitsEmbed)) return;
-      store.setState({ sheetOpen: false, ...withViews([]) });
-      if (showsWritePanel(before) && picture === "stage") return;
+      const { isPanelOpen, view, notify } = state;
+      if (showsWritePanel(state) || (!isPanelOpen && VIEWS[getViewName(view)].fitsEmbed)) return;
+      store.setState({ isPanelOpen: false, ...withViews([]) });
+      if (showsWritePanel(before) && view === "stage") return;
       notify(
-        `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
+        `${view === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
       );
     };
     // The address may have opened a view already.
@@ -83,21 +83,21 @@ function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readon
 }
 
 function MainView() {
-  const picture = useView((state) => state.picture);
+  const view = useView((state) => state.view);
   const isOfShards = useView(isShardOverview);
-  if (isDiagramName(picture)) return <Diagram name={picture} />;
-  if (picture === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
+  if (isDiagramName(view)) return <Diagram name={view} />;
+  if (view === "map") return isOfShards ? <ShardMap /> : <EmbeddingMap />;
   return isOfShards ? <ShardGrid /> : <Stage />;
 }
 
 export default function EmbeddedApp() {
   const services = useServices();
   const isTaught = useView(
-    (state) => selectLessonProgress(state) !== undefined || state.opensLesson?.chapter !== undefined,
+    (state) => selectLessonProgress(state) !== undefined || state.loadingScenario?.lesson !== undefined,
   );
   const isPuzzle = useView(isPuzzleOpen);
   const isWriting = useView(showsWritePanel);
-  const isMap = useView(({ picture }) => picture === "map");
+  const isMap = useView(({ view }) => view === "map");
   const isSharded = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
   useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);

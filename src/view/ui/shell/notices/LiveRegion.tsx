@@ -85,13 +85,13 @@ function hasContextChanged(now: ViewState, before: ViewState): boolean {
 
 /** The story as shown on the page. Empty in a presented lesson or puzzle, which announces its own text. */
 function getStoryText(state: ViewState): string {
-  const story = state.presents && hasLessonText(state) ? undefined : getCurrentStory(state);
+  const story = state.isPresenting && hasLessonText(state) ? undefined : getCurrentStory(state);
   return story === undefined ? "" : [story.sentence, story.reason, story.question].filter(Boolean).join(" ");
 }
 
 /** The shard overview has no event list. */
 function isEventListOpen(state: ViewState): boolean {
-  return state.sheetOpen && state.panel === "events" && !isShardOverview(state);
+  return state.isPanelOpen && state.panel === "events" && !isShardOverview(state);
 }
 
 /** The invisible element with announcements for screen readers. */

@@ -10,18 +10,18 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 /** Names the violated guarantee, and offers a button that returns to the user's previous position. */
 export function RewindBanner() {
   const services = useServices();
-  const lookBack = useView((state) => state.lookBack);
-  const isHere = useView((state) => state.virtualNow === state.lookBack?.at && !state.playing);
+  const shownViolation = useView((state) => state.shownViolation);
+  const isHere = useView((state) => state.virtualNow === state.shownViolation?.at && !state.playing);
   const message = useView(
-    ({ verdicts, lookBack: shown }) => verdicts.find(({ name }) => name === shown?.verdict)?.message,
+    ({ verdicts, shownViolation: shown }) => verdicts.find(({ name }) => name === shown?.verdict)?.message,
   );
   const button = useRef<HTMLButtonElement>(null);
   // The button gets the focus, so that users who use the keyboard can return immediately.
   useEffect(() => {
-    if (lookBack !== undefined) button.current?.focus();
-  }, [lookBack]);
-  if (lookBack === undefined) return null;
-  const { verdict, at, from } = lookBack;
+    if (shownViolation !== undefined) button.current?.focus();
+  }, [shownViolation]);
+  if (shownViolation === undefined) return null;
+  const { verdict, at, from } = shownViolation;
   return (
     <section className="row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
       <div className="spreads">
@@ -29,7 +29,7 @@ export function RewindBanner() {
           {isHere ? "Paused at" : "Replaying from"} {formatClock(at)}, just after the violation of “
           {describeGuarantee(verdict).promise.replace(/\.$/, "")}”
         </h2>
-        <p className="small quiet">{message || lookBack.message}</p>
+        <p className="small quiet">{message || shownViolation.message}</p>
       </div>
       <Button ref={button} kind="main" onClick={() => void returnToLive(services)}>
         <Undo2 size={16} aria-hidden="true" />

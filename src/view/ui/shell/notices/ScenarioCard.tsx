@@ -9,10 +9,10 @@ import { useServices, useView } from "../../shared/hooks/appContext.ts";
 /** Renders nothing if no scenario is loaded or the user has hidden the card. */
 export function ScenarioCard() {
   const services = useServices();
-  const lesson = useView((state) => (state.hidesLesson ? undefined : state.lesson));
+  const scenario = useView((state) => (state.isScenarioCardHidden ? undefined : state.scenario));
   const [isOpen, setOpen] = useState(false);
-  if (lesson === undefined) return null;
-  const hide = () => services.store.setState({ hidesLesson: true });
+  if (scenario === undefined) return null;
+  const hide = () => services.store.setState({ isScenarioCardHidden: true });
   return (
     <aside className="card scenario-card rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
       <div className="row apart">
@@ -23,7 +23,7 @@ export function ScenarioCard() {
           aria-controls="scenario-card-about"
           onClick={() => setOpen(!isOpen)}
         >
-          <span className={isOpen ? undefined : "one-line"}>{lesson.title}</span>
+          <span className={isOpen ? undefined : "one-line"}>{scenario.title}</span>
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
         <div className="scenario-card-buttons row">
@@ -33,7 +33,7 @@ export function ScenarioCard() {
       </div>
       {isOpen ? (
         <p className="scenario-card-about quiet scroller pad-x-1" id="scenario-card-about">
-          {lesson.about}
+          {scenario.about}
         </p>
       ) : null}
     </aside>

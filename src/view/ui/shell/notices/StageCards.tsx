@@ -13,12 +13,12 @@ const IndexingCard = lazyComponent("The indexing progress", () => import("./Inde
 
 /** Messages and progress beside the stage, of which only one is visible at a time. */
 export function StageCards() {
-  const looksBack = useView((state) => state.lookBack !== undefined);
+  const looksBack = useView((state) => state.shownViolation !== undefined);
   const hasNotice = useView((state) => state.notice !== undefined);
   const isOpening = useView((state) => state.opening !== undefined);
   const isIndexing = useView((state) => state.indexing !== undefined);
   const isCourse = useView(hasLessonText);
-  const hidesScenario = useView((state) => isPageView(state.picture) || isWatchingDrillRun(state));
+  const hidesScenario = useView((state) => isPageView(state.view) || isWatchingDrillRun(state));
   const isFree = !looksBack && !isOpening && !isIndexing;
   return (
     <div className="stage-notes">

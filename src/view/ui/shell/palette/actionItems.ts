@@ -48,7 +48,7 @@ export function buildViewItems(state: ViewState): readonly PaletteItem[] {
     buildRegisteredItems(getViewAction(name), state).map(
       (item): PaletteItem => ({
         ...item,
-        perform: (services) => openView(services, VIEWS[name].picture),
+        perform: (services) => openView(services, VIEWS[name].view),
       }),
     ),
   );

@@ -35,8 +35,8 @@ export function SidePanel(): ReactNode {
   const isPartition = useView(isPartitionPanelOpen);
   const inspected = useView(selectInspected);
   const isCovered = isPartition || inspected !== undefined;
-  const isOpen = useView((state) => state.sheetOpen);
-  const returnsToPanel = useView(({ coveredPanel }) => coveredPanel.sheetOpen) && inspected !== undefined;
+  const isOpen = useView((state) => state.isPanelOpen);
+  const returnsToPanel = useView(({ coveredPanel }) => coveredPanel.isPanelOpen) && inspected !== undefined;
   const close = (): void => (isCovered ? store.setState(selectLastingPanel) : store.getState().closePanel());
   const [isEnlarged, setEnlarged] = useState(false);
   if (isEnlarged && !isOpen) setEnlarged(false);

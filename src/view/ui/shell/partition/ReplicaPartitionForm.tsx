@@ -149,7 +149,7 @@ export function ReplicaPartitionForm(props: PartitionFormProps): ReactNode {
   const members = { replicas, clients, controller, metadataLeader };
   const cluster = useView((state) => state.config?.cluster);
   const isPuzzle = useView(isPuzzleOpen);
-  const hasStage = useView(({ picture }) => picture === "stage");
+  const hasStage = useView(({ view }) => view === "stage");
   const presets = [
     ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
     ...buildPartitionPresets(members),

@@ -21,16 +21,16 @@ type Format = (typeof FORMATS)[number];
 
 /** Builds the caption of an exported image. A `file:` URL is left out, because nobody else could open it. */
 function buildCaption({ store }: AppServices, { inputs, place }: RunContent, page: string): Caption {
-  const { lesson, config, picture } = store.getState();
+  const { scenario, config, view } = store.getState();
   // Compare shows other runs, of which the story would not be true.
-  const story = picture === "compare" ? undefined : getCurrentStory(store.getState());
+  const story = view === "compare" ? undefined : getCurrentStory(store.getState());
   return {
-    headline: story?.sentence ?? lesson?.title ?? "",
-    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(lesson) ?? ""}`],
+    headline: story?.sentence ?? scenario?.title ?? "",
+    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(scenario) ?? ""}`],
     facts: [
       `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
       config === undefined ? "" : describeQuorumSettings(config.cluster),
-      lesson === undefined || story === undefined ? "" : `“${lesson.title}”`,
+      scenario === undefined || story === undefined ? "" : `“${scenario.title}”`,
     ],
   };
 }
@@ -47,7 +47,7 @@ export function DownloadButtons({
   readonly page: string;
 }): ReactElement {
   const services = useServices();
-  const title = useView((state) => state.lesson?.title) ?? "";
+  const title = useView((state) => state.scenario?.title) ?? "";
   // A notice would appear behind the dialog.
   const [problem, setProblem] = useState<string>();
   // An outdated diagram would not match the time and the run hash in its caption.

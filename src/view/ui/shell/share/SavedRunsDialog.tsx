@@ -57,7 +57,7 @@ function useSavedRuns() {
 type Change = ReturnType<typeof useSavedRuns>["change"];
 
 function SaveForm({ change }: { readonly change: Change }) {
-  const usual = useView(({ lesson, config }) => lesson?.title ?? `Seed ${config?.seed ?? 0}`);
+  const usual = useView(({ scenario, config }) => scenario?.title ?? `Seed ${config?.seed ?? 0}`);
   const [name, setName] = useState(usual);
   const save = (event: FormEvent) => {
     event.preventDefault();

@@ -122,7 +122,7 @@ function useShareableRun(): Sharing | undefined {
 /** Shares the run at its current time as a link, iframe, QR code, file or image. */
 export default function ShareDialog() {
   const shared = useShareableRun();
-  const lesson = useView((state) => state.lesson);
+  const scenario = useView((state) => state.scenario);
   const isOpening = useView((state) => state.opening !== undefined);
   const [page, setPage] = useState(getPageUrl);
   if (shared === undefined || "problem" in shared) {
@@ -136,9 +136,9 @@ export default function ShareDialog() {
     );
   }
   const { content, fragment } = shared;
-  const framed = chooseShareTarget(fragment, lesson);
+  const framed = chooseShareTarget(fragment, scenario);
   const isFile = new URL(page).protocol === "file:";
-  const forPhones = chooseQrTarget(content, lesson, MAX_QR_URL_LENGTH - page.length);
+  const forPhones = chooseQrTarget(content, scenario, MAX_QR_URL_LENGTH - page.length);
   return (
     <DialogFrame
       title="Share this moment"
@@ -148,7 +148,7 @@ export default function ShareDialog() {
       {framed.isLesson ? (
         <LinkField
           address={`${page}${framed.rest}`}
-          label={`Link to the ${lesson?.puzzle === undefined ? "lesson" : "puzzle"}`}
+          label={`Link to the ${scenario?.puzzle === undefined ? "lesson" : "puzzle"}`}
           note={`It opens ${framed.opens}.`}
         />
       ) : null}
@@ -162,7 +162,9 @@ export default function ShareDialog() {
       <div className="columns rows gap-4 tops">
         <ShareQrCode page={page} onPage={setPage} target={forPhones} />
         <div className="rows gap-3">
-          {isFile ? null : <EmbedField address={`${page}${framed.rest}`} title={lesson?.title} opens={framed.opens} />}
+          {isFile ? null : (
+            <EmbedField address={`${page}${framed.rest}`} title={scenario?.title} opens={framed.opens} />
+          )}
           <DownloadButtons content={content} page={page} />
           <p className="note">The file is a scenario. Drop it on this page to open it.</p>
           {getLecturerToken() === undefined ? null : (

@@ -67,9 +67,9 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
     else await openWithVectors(services, { by: "This link", data: read.wanted, goOn: again });
     return false;
   }
-  const lesson = deserializeLesson(read.content, "link");
-  if (lesson !== undefined) {
-    await playLesson(services, lesson);
+  const scenario = deserializeLesson(read.content, "link");
+  if (scenario !== undefined) {
+    await playLesson(services, scenario);
     return true;
   }
   const opened = await notifyOnError(services, () => openRunContent(services, read.content, isNew));
@@ -112,7 +112,7 @@ function detectRunSource(address: PageLocation): RunSource {
 export type InitialRun =
   | { readonly kind: "link" | "former"; readonly content: RunContent }
   | { readonly kind: "query"; readonly asked: RequestedRun }
-  | { readonly kind: "chapter"; readonly lesson: LoadedLesson; readonly lectureName: string | undefined };
+  | { readonly kind: "chapter"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined };
 
 async function loadAutosave(): Promise<RunContent | undefined> {
   const former = getPreviousAutosaveId();
@@ -153,7 +153,7 @@ export async function resolveInitialRun(address: PageLocation): Promise<InitialR
 }
 
 export function getInitialRunInputs(first: InitialRun): RunInputs {
-  if (first.kind === "chapter") return first.lesson.inputs;
+  if (first.kind === "chapter") return first.scenario.inputs;
   return first.kind === "query" ? first.asked.run.inputs : first.content.inputs;
 }
 
@@ -163,7 +163,7 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
   if (first.kind === "chapter") {
     followLecture(services, first.lectureName);
     // The run of the lesson is already open.
-    await resumeOpenLesson(services, first.lesson);
+    await resumeOpenLesson(services, first.scenario);
     return true;
   }
   if (first.kind !== "query") {
@@ -175,14 +175,14 @@ async function goOnWith(services: AppServices, first: InitialRun): Promise<boole
   }
   const { run, notice, warning } = first.asked;
   if (!(await session.open(run.inputs, run.at))) return false;
-  store.setState({ lesson: run.lesson, hidesLesson: false });
-  if (run.lesson !== undefined) await session.setPlaybackRate(run.lesson.speed);
+  store.setState({ scenario: run.scenario, isScenarioCardHidden: false });
+  if (run.scenario !== undefined) await session.setPlaybackRate(run.scenario.speed);
   if (isPuzzleOpen(store.getState())) return true;
   await session.play();
   // An embedded run needs no notice, because the host page explains it.
   if (isEmbedded(location.search)) return true;
   if (warning === undefined) store.getState().notify(notice);
-  else store.getState().notifyToStay(warning);
+  else store.getState().notifyUntilDismissed(warning);
   return true;
 }
 

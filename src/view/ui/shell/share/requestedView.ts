@@ -30,18 +30,18 @@ function readRequest(): readonly MainViewName[] | string | undefined {
   if (earlier !== undefined || asked === null) return earlier;
   const name = VIEW_NAMES.find((known) => known === asked);
   if (name === undefined) return `There is no view “${asked}”. Choose one of these: ${VIEW_NAMES.join(", ")}.`;
-  return name === "cluster" ? [] : [VIEWS[name].picture];
+  return name === "cluster" ? [] : [VIEWS[name].view];
 }
 
-function whyNotOpened(picture: MainViewName, state: ViewState): string | undefined {
-  const action = getViewAction(getViewName(picture));
+function whyNotOpened(view: MainViewName, state: ViewState): string | undefined {
+  const action = getViewAction(getViewName(view));
   const reason = getUnavailableReason(action, state);
   return reason && `“${action.name}” is unavailable. ${reason}`;
 }
 
 function showRequestedViews({ store }: AppServices, views: readonly MainViewName[]): void {
   const state = store.getState();
-  const problems = views.map((picture) => whyNotOpened(picture, state));
+  const problems = views.map((view) => whyNotOpened(view, state));
   store.setState(
     withViews(
       views.filter((_, index) => problems[index] === undefined),
@@ -49,7 +49,7 @@ function showRequestedViews({ store }: AppServices, views: readonly MainViewName
     ),
   );
   const problem = problems.at(-1);
-  if (problem !== undefined) state.notifyToStay(problem);
+  if (problem !== undefined) state.notifyUntilDismissed(problem);
 }
 
 /** A drill's table with its own clusters need not wait for the run, which opens behind it. */
@@ -73,12 +73,13 @@ export async function openWithRequestedView(services: AppServices, openRun: () =
     if (request === undefined) return;
     // Whether a view is available depends on the run, which reaches the store with its first frame.
     await waitForFreshFrame(frames);
-    const { lesson, requestedViews = [], notifyToStay, picture } = store.getState();
-    if (typeof request === "string") notifyToStay(request);
-    else if (lesson?.chapter !== undefined) {
-      if (request.length > 0 && picture !== request.at(-1))
-        notifyToStay("A lesson opens in its own view. Use View to switch.");
-    } else if (requestedViews.length > 0 && lesson?.puzzle === undefined) showRequestedViews(services, requestedViews);
+    const { scenario, requestedViews = [], notifyUntilDismissed, view } = store.getState();
+    if (typeof request === "string") notifyUntilDismissed(request);
+    else if (scenario?.lesson !== undefined) {
+      if (request.length > 0 && view !== request.at(-1))
+        notifyUntilDismissed("A lesson opens in its own view. Use View to switch.");
+    } else if (requestedViews.length > 0 && scenario?.puzzle === undefined)
+      showRequestedViews(services, requestedViews);
   } finally {
     store.setState({ requestedViews: undefined });
   }

@@ -67,7 +67,7 @@ function getPosition(frame: Frame): RunMoment {
 export async function captureOpenRun({ session, frames, store }: AppServices): Promise<RunContent> {
   const { inputs, at } = await session.inputs();
   const frame = frames.own;
-  const { playing, playbackRate, lesson, picture, searchK, branches, currentBranch } = store.getState();
+  const { playing, playbackRate, scenario, view, searchK, branches, currentBranch } = store.getState();
   const { panel } = selectLastingPanel(store.getState());
   const selected = captureSelection(store.getState());
   const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
@@ -76,9 +76,9 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     place: stands ? getPosition(frame) : { at, events: undefined, hash: undefined },
     speed: frame?.playbackRate ?? playbackRate,
     playing: frame?.playing ?? playing,
-    lesson: lesson?.name,
+    lesson: scenario?.name,
     panel: panel === "search" && store.getState().search.page === "item" ? RESULT_PAGE_NAME : panel,
-    picture: picture === "stage" ? undefined : picture,
+    picture: view === "stage" ? undefined : view,
     ...(selected === undefined ? {} : { selected }),
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
@@ -146,7 +146,7 @@ export function openRunContent(services: AppServices, content: RunContent, isNew
 async function openNow(services: AppServices, content: RunContent, isNew: boolean): Promise<OpenedRun> {
   const { session, frames, store } = services;
   const { place, speed, reached = place.at } = content;
-  const { lesson: leftLesson } = store.getState();
+  const { scenario: leftLesson } = store.getState();
   const left = isNew ? await session.inputs() : undefined;
   const wasPlaying = frames.latest?.playing ?? true;
   await session.pause();
@@ -160,15 +160,15 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
     await waitForFreshFrame(frames);
   }
   const there = await seekToMoment(services, place);
-  if (left !== undefined) store.getState().rememberRun({ ...left, lesson: leftLesson });
+  if (left !== undefined) store.getState().recordRunOpened({ ...left, scenario: leftLesson });
   restoreViewState(services, content);
   await restoreView(services, content, isNew);
   await session.setPlaybackRate(speed);
   const kept = await restoreSavedLesson(content);
   // A lesson controls how far its own run plays.
-  if (kept?.left !== undefined) await resumeOpenLesson(services, kept.lesson, kept.left);
+  if (kept?.left !== undefined) await resumeOpenLesson(services, kept.scenario, kept.left);
   else {
-    if (kept !== undefined) store.setState({ lesson: kept.lesson });
+    if (kept !== undefined) store.setState({ scenario: kept.scenario });
     await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
   }
   if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
@@ -194,18 +194,18 @@ async function restoreView(
 
 /** Restores the UI state saved with a run: its branches, scenario and panel. */
 function restoreViewState({ store }: AppServices, content: RunContent): void {
-  const { branchesMade, adoptBranches, leaveNotice } = store.getState();
-  const id = branchesMade + 1;
+  const { lastBranchId, adoptBranches, clearTemporaryNotice } = store.getState();
+  const id = lastBranchId + 1;
   const branches = content.branches.map((branch, place) => ({ id: id + 1 + place, ...branch }));
   adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name, modeSwitch: content.modeSwitch });
-  leaveNotice();
+  clearTemporaryNotice();
   const isResultPage = content.panel === RESULT_PAGE_NAME;
   const panel = isResultPage ? "search" : PANEL_NAMES.find((known) => known === content.panel);
   if (isResultPage) updateSearch({ store }, { page: "item" });
   store.setState({
-    lesson: deserializePuzzle(content) ?? findBuiltInScenario(content.lesson),
-    hidesLesson: false,
-    lookBack: undefined,
+    scenario: deserializePuzzle(content) ?? findBuiltInScenario(content.lesson),
+    isScenarioCardHidden: false,
+    shownViolation: undefined,
     ...(panel === undefined ? {} : { panel }),
     searchK: content.neighbours,
   });

@@ -30,8 +30,8 @@ import { captureOpenRun } from "./runContent.ts";
 export const AUTOSAVE_INTERVAL_MS = 900;
 
 function getAutosaveName({ store }: AppServices): string {
-  const { lesson, config } = store.getState();
-  return lesson?.title ?? `Seed ${config?.seed ?? 0}`;
+  const { scenario, config } = store.getState();
+  return scenario?.title ?? `Seed ${config?.seed ?? 0}`;
 }
 
 export function describeStorageUnavailable(error: unknown): string {
@@ -166,7 +166,7 @@ export class RunSaver {
     const { frames, store } = this.#services;
     if (this.#openings > 0 || frames.latest === undefined || frames.latest.opening !== undefined) return;
     // Do not save while the run is rewound to a violation, because that is not the user's real position.
-    if (store.getState().lookBack !== undefined) return;
+    if (store.getState().shownViolation !== undefined) return;
     this.#savedFrom = { frame: frames.latest, state: store.getState() };
     this.#writing = this.#save();
     await this.#writing;
@@ -188,7 +188,7 @@ export class RunSaver {
     try {
       const content = await this.#content();
       // A reload returns from a run of the drill to its table, and the user's own run must still be behind it.
-      const isDrillRun = store.getState().lesson?.drillResult !== undefined;
+      const isDrillRun = store.getState().scenario?.drillResult !== undefined;
       // A lesson that is loading has no progress yet, so its run would reopen without the lesson.
       if (!isDrillRun && !isLessonLoading(store.getState())) await this.#write(content);
       this.#saveError = undefined;
@@ -212,7 +212,7 @@ export class RunSaver {
   async #write(content: RunContent): Promise<void> {
     const config = inputsDigest({ config: content.inputs.config, commands: [] });
     // If the user changed the previous run, keep its autosave and give the new run another id.
-    const isLesson = this.#services.store.getState().lesson !== undefined;
+    const isLesson = this.#services.store.getState().scenario !== undefined;
     if (this.#last?.isTouched === true && this.#last.config !== config) await this.renew();
     else if (isLesson && this.#last?.own !== undefined) await this.runs.put(createPreLessonBackup(this.#last.own));
     const run = this.#toStoredRun(this.#tab, "auto", getAutosaveName(this.#services), content);

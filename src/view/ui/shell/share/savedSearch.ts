@@ -33,7 +33,7 @@ function shorten(text: string | undefined): string | undefined {
 }
 
 export function captureSearch(state: ViewState): SavedSearch | undefined {
-  const { query, search, clients, picture } = state;
+  const { query, search, clients, view } = state;
   const { text, itemId, label, isExample } = query;
   const embedded = query.vector && text !== "" && needsModel(state) && { vector: encodeVectorBase64(query.vector) };
   const asked = isExample
@@ -41,7 +41,7 @@ export function captureSearch(state: ViewState): SavedSearch | undefined {
     : itemId === undefined
       ? { text: shorten(text), ...embedded }
       : { similarTo: shorten(itemId) };
-  const isOnMap = picture === "map" && label !== "";
+  const isOnMap = view === "map" && label !== "";
   // Without its lesson, the panel would show the results and marks that the lesson withholds.
   if (selectLessonProgress(state) !== undefined) return isOnMap ? asked : undefined;
   const page = isSearchOpen({ ...state, ...selectLastingPanel(state) }) ? search.page : undefined;

@@ -38,23 +38,23 @@ export function parsePublicUrl(typed: string): { readonly page: string } | { rea
 }
 
 /** Returns the query string that opens a built-in lesson or scenario by name, or undefined if it is not built in. */
-export function buildBuiltInQuery(lesson: LoadedScenario | undefined): string | undefined {
-  if (lesson === undefined) return undefined;
-  const { name, inputs } = lesson;
-  const chapter = loadBuiltInLesson(name);
-  const scenario = loadBuiltInScenario(name);
-  const known = "problem" in chapter ? (scenario.ok ? scenario.value : undefined) : chapter;
+export function buildBuiltInQuery(scenario: LoadedScenario | undefined): string | undefined {
+  if (scenario === undefined) return undefined;
+  const { name, inputs } = scenario;
+  const lesson = loadBuiltInLesson(name);
+  const builtIn = loadBuiltInScenario(name);
+  const known = "problem" in lesson ? (builtIn.ok ? builtIn.value : undefined) : lesson;
   if (known === undefined) return undefined;
-  const query = new URLSearchParams({ [known === chapter ? "lesson" : "scenario"]: name });
+  const query = new URLSearchParams({ [known === lesson ? "lesson" : "scenario"]: name });
   const { seed } = inputs.config;
   if (seed !== known.inputs.config.seed) query.set("seed", String(seed));
   return `?${query}`;
 }
 
 /** Encodes a whole lesson as a URL fragment, without the lecturer's notes. */
-function lessonFragment(lesson: LoadedScenario, chapter: GuidedLesson): string {
-  const scenes = chapter.scenes.map((scene) => ({ ...scene, notes: "" }));
-  const fragment = linkFragment(serializeLesson(lesson, { ...chapter, scenes }));
+function lessonFragment(scenario: LoadedScenario, lesson: GuidedLesson): string {
+  const scenes = lesson.scenes.map((scene) => ({ ...scene, notes: "" }));
+  const fragment = linkFragment(serializeLesson(scenario, { ...lesson, scenes }));
   return `#${fragment}`;
 }
 
@@ -72,29 +72,30 @@ export interface ShareTarget {
  */
 export function chooseShareTarget(
   fragment: string,
-  lesson: LoadedScenario | undefined,
+  scenario: LoadedScenario | undefined,
   maxLength = Number.POSITIVE_INFINITY,
 ): ShareTarget {
   const moment = { rest: fragment, opens: "this moment of the run", isLesson: false };
-  if (lesson === undefined) return moment;
-  const { chapter, title } = lesson;
-  if (isLoadedPuzzle(lesson)) return { rest: buildPuzzleLink(lesson), opens: `“${title}”, unsolved`, isLesson: true };
-  if (chapter === undefined && fragment.length <= maxLength) return moment;
-  const rest = buildBuiltInQuery(lesson) ?? (chapter && lessonFragment(lesson, chapter));
+  if (scenario === undefined) return moment;
+  const { lesson, title } = scenario;
+  if (isLoadedPuzzle(scenario))
+    return { rest: buildPuzzleLink(scenario), opens: `“${title}”, unsolved`, isLesson: true };
+  if (lesson === undefined && fragment.length <= maxLength) return moment;
+  const rest = buildBuiltInQuery(scenario) ?? (lesson && lessonFragment(scenario, lesson));
   return rest === undefined ? moment : { rest, opens: `“${title}” from the beginning`, isLesson: true };
 }
 
 /** Like {@link chooseShareTarget}, but leaves out the search if only that makes the link too long for a QR code. */
 export function chooseQrTarget(
   content: RunContent,
-  lesson: LoadedScenario | undefined,
+  scenario: LoadedScenario | undefined,
   maxLength: number,
 ): ShareTarget {
   const whole = `#${linkFragment(content)}`;
   const { search, ...others } = content.selected ?? {};
-  if (whole.length <= maxLength || search === undefined) return chooseShareTarget(whole, lesson, maxLength);
+  if (whole.length <= maxLength || search === undefined) return chooseShareTarget(whole, scenario, maxLength);
   const selected = Object.values(others).some((value) => value !== undefined) ? others : undefined;
   const short = `#${linkFragment({ ...content, selected })}`;
-  const target = chooseShareTarget(short.length <= maxLength ? short : whole, lesson, maxLength);
+  const target = chooseShareTarget(short.length <= maxLength ? short : whole, scenario, maxLength);
   return target.rest === short ? { ...target, opens: `${target.opens}, but has no room for your search` } : target;
 }

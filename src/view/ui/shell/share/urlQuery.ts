@@ -40,8 +40,8 @@ function isFile(name: string): boolean {
 /** What a query string requests: a vector file, a lesson, a built-in scenario, a scenario file, or just a seed. */
 type UrlRequest =
   | { readonly kind: "data"; readonly from: string }
-  | { readonly kind: "chapter"; readonly lesson: LoadedLesson; readonly lectureName: string | undefined }
-  | { readonly kind: "builtIn"; readonly lesson: LoadedScenario }
+  | { readonly kind: "chapter"; readonly scenario: LoadedLesson; readonly lectureName: string | undefined }
+  | { readonly kind: "builtIn"; readonly scenario: LoadedScenario }
   | { readonly kind: "file"; readonly name: string; readonly seed: number | undefined }
   | { readonly kind: "seed"; readonly seed: number }
   | { readonly kind: "wrong"; readonly problem: string };
@@ -56,8 +56,10 @@ function parseLessonRequest(parameters: URLSearchParams, seed: number | undefine
   }
   const name = parameters.get("lesson") ?? lecture?.lessons[0];
   if (name === undefined) return undefined;
-  const lesson = loadBuiltInLesson(name, seed);
-  return "problem" in lesson ? { kind: "wrong", problem: lesson.problem } : { kind: "chapter", lesson, lectureName };
+  const scenario = loadBuiltInLesson(name, seed);
+  return "problem" in scenario
+    ? { kind: "wrong", problem: scenario.problem }
+    : { kind: "chapter", scenario, lectureName };
 }
 
 /** Returns undefined if nothing is requested. The order of precedence is `data`, `lesson`, `lecture`, `scenario`, `seed`. */
@@ -73,10 +75,10 @@ export function parseUrlQuery(query: string): UrlRequest | undefined {
   if (name === null) return seed === undefined ? undefined : { kind: "seed", seed };
   if (isFile(name)) return { kind: "file", name, seed };
   const puzzle = loadBuiltInPuzzle(name, seed);
-  if (puzzle !== undefined) return { kind: "builtIn", lesson: withFriendScore(puzzle, parameters.get(SOLVED_PARAM)) };
+  if (puzzle !== undefined) return { kind: "builtIn", scenario: withFriendScore(puzzle, parameters.get(SOLVED_PARAM)) };
   const found = loadBuiltInScenario(name, seed);
   return found.ok
-    ? { kind: "builtIn", lesson: builtInToLoadedScenario(found.value) }
+    ? { kind: "builtIn", scenario: builtInToLoadedScenario(found.value) }
     : { kind: "wrong", problem: found.problem };
 }
 
@@ -110,21 +112,21 @@ function requestDefaultRun(seed: number): RequestedRun {
   };
 }
 
-function requestScenarioRun(lesson: LoadedScenario): RequestedRun {
-  const { inputs, at, title } = lesson;
-  return { run: { inputs, at, lesson }, notice: `“${title}” is running.` };
+function requestScenarioRun(scenario: LoadedScenario): RequestedRun {
+  const { inputs, at, title } = scenario;
+  return { run: { inputs, at, scenario }, notice: `“${title}” is running.` };
 }
 
 /** Returns undefined if the request is invalid, needs more data, or is a lesson with questions. */
 export async function resolveRequestedRun(request: UrlRequest | undefined): Promise<RequestedRun | undefined> {
   if (request?.kind === "seed") return requestDefaultRun(request.seed);
-  if (request?.kind === "builtIn") return requestScenarioRun(request.lesson);
+  if (request?.kind === "builtIn") return requestScenarioRun(request.scenario);
   if (request?.kind !== "file") return undefined;
   const { name, seed } = request;
   const text = await fetchScenario(name);
   const found = typeof text === "string" ? parseScenarioRun(text, name, { seed }) : text;
   // `openFromUrlQuery` opens lessons later, once the page has loaded.
-  return "problem" in found || found.chapter !== undefined
+  return "problem" in found || found.lesson !== undefined
     ? undefined
     : { ...requestScenarioRun(found), warning: found.warning };
 }
@@ -138,9 +140,9 @@ export async function openFromUrlQuery(services: AppServices, query: string): Pr
       return openDialog({ kind: "load", request: { from: request.from } });
     case "chapter":
       followLecture(services, request.lectureName);
-      return playLesson(services, request.lesson);
+      return playLesson(services, request.scenario);
     case "builtIn":
-      return startLesson(services, request.lesson);
+      return startLesson(services, request.scenario);
     case "file": {
       const { name, seed } = request;
       const text = await fetchScenario(name);

@@ -34,8 +34,8 @@ function restoreChoices({ compare }: SavedSelection, { config, branches }: ViewS
 }
 
 /** Released links have a query only with the map. */
-function readSearch(picture: MainViewName, { search, query, item }: SavedSelection): SavedSearch | undefined {
-  if (search !== undefined || picture !== "map") return search;
+function readSearch(view: MainViewName, { search, query, item }: SavedSelection): SavedSearch | undefined {
+  if (search !== undefined || view !== "map") return search;
   return query ? { text: query } : item ? { similarTo: item } : undefined;
 }
 
@@ -54,12 +54,12 @@ function captureFollowing({ isFollowing, chosenItem, chosenClient, clients }: Vi
 /** An item is followed only while the side panel is open, and an iframe has no side panel. */
 function restoreFollowing({ followed, client = 1 }: SavedSelection, { clients }: ViewState): Partial<ViewState> {
   if (followed === undefined || isEmbedded()) return { isFollowing: false };
-  return { chosenItem: followed, chosenClient: clients[client - 1]?.clientId, isFollowing: true, sheetOpen: true };
+  return { chosenItem: followed, chosenClient: clients[client - 1]?.clientId, isFollowing: true, isPanelOpen: true };
 }
 
 /** Undefined if nothing is selected. */
 export function captureSelection(state: ViewState): SavedSelection | undefined {
-  const { picture, shard, selection, spacetimeSelection } = state;
+  const { view, shard, selection, spacetimeSelection } = state;
   const saved: SavedSelection = {
     shard,
     replica: selection?.kind === "replica" ? selection.replicaId : undefined,
@@ -68,8 +68,8 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
     compare: captureChoices(state),
     search: captureSearch(state),
     ...captureFollowing(state),
-    ...(picture === "history" && { item: state.chosenItem }),
-    ...(picture === "map" && {
+    ...(view === "history" && { item: state.chosenItem }),
+    ...(view === "map" && {
       replica: state.mapReplica,
       pair: state.mapPair && [...state.mapPair],
     }),
@@ -80,14 +80,14 @@ export function captureSelection(state: ViewState): SavedSelection | undefined {
 /** Call this once the store has the run's first frame, which clears every selection, and before `picture` opens. */
 export async function restoreSelection(
   services: AppServices,
-  picture: MainViewName,
+  view: MainViewName,
   saved: SavedSelection,
 ): Promise<void> {
   const { store } = services;
   const { sharded, replicas } = store.getState();
   const hasShard = saved.shard !== undefined && saved.shard < (sharded?.shards.length ?? 0);
   store.getState().showShard(hasShard ? saved.shard : undefined);
-  const search = readSearch(picture, saved);
+  const search = readSearch(view, saved);
   if (search !== undefined) await restoreSearch(services, search);
   const { spacetime, why } = saved;
   const [replicaId, one, other] = [saved.replica, ...(saved.pair ?? [])].map(
@@ -98,9 +98,9 @@ export async function restoreSelection(
     spacetimeSelection: spacetime && { ...spacetime, at: micros(spacetime.at) },
     why: why && { ...why, at: micros(why.at) },
     compareChoices: restoreChoices(saved, state),
-    ...(picture === "history" && { chosenItem: saved.item }),
+    ...(view === "history" && { chosenItem: saved.item }),
     ...restoreFollowing(saved, state),
-    ...(picture === "map"
+    ...(view === "map"
       ? { mapReplica: replicaId, mapPair }
       : { selection: replicaId && { kind: "replica", replicaId } }),
   }));

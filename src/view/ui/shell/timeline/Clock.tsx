@@ -90,11 +90,11 @@ function TimeInput({ onClose }: { readonly onClose: () => void }) {
 }
 
 export function Clock() {
-  const requests = useView((state) => state.clockFocus);
+  const requests = useView((state) => state.clockFocusRequests);
   const [answered, setAnswered] = useState(requests);
   const isTyped = requests !== answered;
   const { store } = useServices();
-  const open = () => store.setState({ clockFocus: requests + 1 });
+  const open = () => store.setState({ clockFocusRequests: requests + 1 });
   return (
     <div className="time-clock-box relative">
       {isTyped ? <TimeInput onClose={() => setAnswered(requests)} /> : <RunningClock />}

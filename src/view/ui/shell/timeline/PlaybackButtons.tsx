@@ -19,7 +19,9 @@ export function PlayButton() {
 
 /** Shown while paused, in reserved space. A lesson pauses by itself, so there they also need the expanded timeline. */
 export function StepButtons() {
-  const isShown = useView((state) => state.runId !== 0 && !state.playing && (state.footOpen || !isLessonOpen(state)));
+  const isShown = useView(
+    (state) => state.runId !== 0 && !state.playing && (state.isTimelineOpen || !isLessonOpen(state)),
+  );
   return (
     <div className="foot-steps row gap-0 fixed">
       {isShown ? (
@@ -40,7 +42,7 @@ export function StepButtons() {
 export function NowButton({ axis }: { readonly axis: AxisStore }) {
   const { isAllowed: isPast, perform } = useAction("backToNow");
   const isFollowing = useStore(axis, (state) => state.view.isFollowing);
-  const isOffered = useView((state) => state.footOpen || !isLessonOpen(state));
+  const isOffered = useView((state) => state.isTimelineOpen || !isLessonOpen(state));
   if (!isOffered || (isFollowing && !isPast)) return null;
   const toNow = () => {
     axis.getState().follow();

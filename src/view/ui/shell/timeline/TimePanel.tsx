@@ -66,7 +66,7 @@ function TimelineToggle({ isOpen }: { readonly isOpen: boolean }) {
       Icon={isOpen ? ChevronDown : ChevronUp}
       aria-expanded={isOpen}
       title={isOpen ? "Collapse the timeline" : "Expand the timeline"}
-      onClick={() => store.setState({ footOpen: !isOpen })}
+      onClick={() => store.setState({ isTimelineOpen: !isOpen })}
     />
   );
 }
@@ -114,13 +114,13 @@ function PhoneControls() {
 
 export function TimePanel() {
   const [axis] = useState(createAxisStore);
-  const lesson = useView((state) => state.lesson);
+  const scenario = useView((state) => state.scenario);
   useEffect(
-    () => axis.getState().open(lesson === undefined ? INITIAL_TIME_VIEW : timeViewForSpeed(lesson.speed)),
-    [axis, lesson],
+    () => axis.getState().open(scenario === undefined ? INITIAL_TIME_VIEW : timeViewForSpeed(scenario.speed)),
+    [axis, scenario],
   );
   useRecallLane(axis);
-  const isOpen = useView((state) => state.footOpen);
+  const isOpen = useView((state) => state.isTimelineOpen);
   const isSpacious = !useMediaQuery(SINGLE_ROW_VIEWPORT);
   const isNarrow = useMediaQuery(NARROW_VIEWPORT);
   const size = useAxisSize(isOpen, isSpacious);

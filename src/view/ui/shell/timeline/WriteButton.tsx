@@ -9,7 +9,7 @@ import { useView } from "../../shared/hooks/appContext.ts";
 /** Toggles the Write panel. It is disabled while a lesson follows its script. */
 export function WriteButton(): ReactNode {
   const { isAllowed, perform } = useAction("write");
-  const isOpen = useView((state) => state.sheetOpen && selectPanel(state) === "write");
+  const isOpen = useView((state) => state.isPanelOpen && selectPanel(state) === "write");
   const isInLesson = useView((state) => selectLessonProgress(state) !== undefined);
   const close = useView((state) => state.closePanel);
   return (

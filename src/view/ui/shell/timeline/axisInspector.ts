@@ -128,7 +128,7 @@ export class AxisInspector {
   /** Changes the replica that is highlighted on the page, but keeps a highlight from another part of the page. */
   #hover(replicaId: ReplicaId | undefined): void {
     if (replicaId === this.#ownHover) return;
-    const { hovered, hover } = this.#parts.state();
+    const { hoveredReplica: hovered, hover } = this.#parts.state();
     const mayChange = replicaId !== undefined || hovered === this.#ownHover;
     this.#ownHover = replicaId;
     if (mayChange) hover(replicaId);

@@ -49,7 +49,7 @@ export function findAxisElements(root: HTMLElement) {
 }
 
 /** The replica under the pointer, or else the one being inspected. A selection alone outlasts its menu. */
-function selectEmphasisedReplica({ hovered, dialog }: ViewState): ReplicaId | undefined {
+function selectEmphasisedReplica({ hoveredReplica: hovered, dialog }: ViewState): ReplicaId | undefined {
   return hovered ?? (dialog?.kind === "machine" ? dialog.replicaId : undefined);
 }
 
@@ -236,13 +236,13 @@ export class AxisView {
     const { window, width, now, playhead } = place;
     const playheadX = timeToX(window, width, playhead);
     this.#paint(window, Math.min(width, timeToX(window, width, now)), playheadX);
-    const { travelled, allShards, footOpen, showsMarks } = this.#state;
+    const { travelled, allShards, isTimelineOpen, showsProtocolMarks } = this.#state;
     const marks = selectTimelineMarks(this.#state);
     const last = allShards === undefined ? travelled.fact : marks.filter(({ at }) => at <= playhead).length - 1;
     const fact = playhead < now ? last : Number.POSITIVE_INFINITY;
     // In an axis without a ruler, marks can be touched in its whole height.
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
-    const shown = footOpen || showsMarks ? marks : omitMinorMarks(marks);
+    const shown = isTimelineOpen || showsProtocolMarks ? marks : omitMinorMarks(marks);
     this.#marks.draw({ marks: shown, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
     setVisible(elements.playhead, playheadX >= 0 && playheadX <= width + 1);

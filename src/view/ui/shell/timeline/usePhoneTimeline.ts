@@ -10,11 +10,11 @@ export function usePhoneTimeline(isPhone: boolean): void {
   useEffect(() => {
     if (!isPhone) return undefined;
     return store.subscribe((state, before) => {
-      if (state.clockFocus !== before.clockFocus) store.setState({ footOpen: true });
-      if (before.footOpen && !state.footOpen && state.isFollowing) store.setState({ sheetOpen: true });
-      if (!state.footOpen || !state.sheetOpen) return;
-      if (before.footOpen && !before.sheetOpen) store.setState({ footOpen: false });
-      else if (before.sheetOpen && !before.footOpen) {
+      if (state.clockFocusRequests !== before.clockFocusRequests) store.setState({ isTimelineOpen: true });
+      if (before.isTimelineOpen && !state.isTimelineOpen && state.isFollowing) store.setState({ isPanelOpen: true });
+      if (!state.isTimelineOpen || !state.isPanelOpen) return;
+      if (before.isTimelineOpen && !before.isPanelOpen) store.setState({ isTimelineOpen: false });
+      else if (before.isPanelOpen && !before.isTimelineOpen) {
         state.closePanel();
         store.setState({ isFollowing: state.isFollowing });
       }

@@ -53,9 +53,9 @@ function MembershipItems() {
 /** The switch for single-letter shortcuts. */
 function SingleKeysItem() {
   const { store } = useServices();
-  const singleKeys = useView((state) => state.singleKeys);
+  const hasSingleKeyShortcuts = useView((state) => state.hasSingleKeyShortcuts);
   return (
-    <CheckItem checked={singleKeys} onChange={(on) => store.setState({ singleKeys: on })}>
+    <CheckItem checked={hasSingleKeyShortcuts} onChange={(on) => store.setState({ hasSingleKeyShortcuts: on })}>
       Single-key shortcuts
     </CheckItem>
   );
@@ -66,7 +66,7 @@ function Separator() {
 }
 
 export default function MenuPopup(props: PopupProps) {
-  const isInLesson = useView(({ lesson }) => lesson !== undefined);
+  const isInLesson = useView(({ scenario }) => scenario !== undefined);
   return (
     <PopupMenu {...props}>
       <ActionItems ids={["palette", "share"]} />

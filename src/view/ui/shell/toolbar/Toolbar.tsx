@@ -24,9 +24,9 @@ const PresenterTools = lazyComponent(
 
 /** Replaces the controls of the run while Compare or the drill hides it. */
 function BackToClusterButton() {
-  const showPicture = useView((state) => state.showPicture);
+  const openView = useView((state) => state.openView);
   return (
-    <Button onClick={() => showPicture("stage")}>
+    <Button onClick={() => openView("stage")}>
       <ArrowLeft size={16} aria-hidden="true" />
       Back to the cluster
     </Button>
@@ -39,12 +39,12 @@ const COLLAPSE_LEVEL = { noWordmark: 1, noModes: 2, noLinks: 3, noView: 4, bare:
 /** A narrow toolbar hides some buttons. Their actions remain available in the menus. */
 export function Toolbar(): ReactNode {
   const cluster = useView((state) => state.config?.cluster);
-  const picture = useView((state) => state.picture);
-  const isPage = isPageView(picture);
+  const view = useView((state) => state.view);
+  const isPage = isPageView(view);
   const hasVerdict = useView((state) => !hidesVerdict(state)) && !isPage;
   const isEnlarged = useView(isScreenEnlarged);
   const bar = useRef<HTMLElement>(null);
-  const content = useView(({ shard, sharded }) => [picture, shard === undefined, sharded === undefined].join());
+  const content = useView(({ shard, sharded }) => [view, shard === undefined, sharded === undefined].join());
   const level = useCollapseLevel(bar, COLLAPSE_LEVEL.bare, `${content} ${hasVerdict} ${isEnlarged}`);
   const hasModes = level < COLLAPSE_LEVEL.noModes;
   const hasLinks = level < COLLAPSE_LEVEL.noLinks && !isEnlarged;
@@ -66,13 +66,13 @@ export function Toolbar(): ReactNode {
           <ClusterButton cluster={cluster} names={hasModes ? "size" : isBare ? "mode" : "modeAndSize"} />
         </div>
       )}
-      {hasView ? <ViewSwitcher isShort={picture === "stage" || level > 0} /> : null}
+      {hasView ? <ViewSwitcher isShort={view === "stage" || level > 0} /> : null}
       {isPage ? null : <ShardSwitcher isShort={!hasView} />}
       {hasVerdict ? <Verdict /> : null}
       <div className="row gap-0 last">
         {hasLinks ? (
           <>
-            <ActionButton id="view-drill" kind="quiet" aria-current={picture === "drill" ? "page" : undefined}>
+            <ActionButton id="view-drill" kind="quiet" aria-current={view === "drill" ? "page" : undefined}>
               Test my cluster
             </ActionButton>
             <ActionButton id="lessons" kind="quiet" name="Lessons" aria-haspopup="dialog">

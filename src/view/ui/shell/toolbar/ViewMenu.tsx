@@ -20,14 +20,14 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
   const services = useServices();
   const action = getViewAction(name);
   const unavailable = useView((state) => getUnavailableReason(action, state));
-  const { picture, description, key } = VIEWS[name];
+  const { view, description, key } = VIEWS[name];
   return (
     <Menu.RadioItem
       className="menu-item"
       value={name}
       disabled={unavailable !== undefined}
       closeOnClick
-      onClick={() => void openView(services, picture)}
+      onClick={() => void openView(services, view)}
     >
       <Menu.RadioItemIndicator className="view-menu-check" keepMounted>
         <Check size={16} aria-hidden="true" />
@@ -41,7 +41,7 @@ function ViewItem({ name }: { readonly name: ViewName }): ReactNode {
 const ADVANCED_VIEWS: readonly ViewName[] = ["load", "backups", "drill"];
 
 function ViewGroup({ label, names }: { readonly label: string; readonly names: readonly ViewName[] }): ReactNode {
-  const shown = useView(({ picture }) => getViewName(picture));
+  const shown = useView(({ view }) => getViewName(view));
   return names.length === 0 ? null : (
     <Menu.RadioGroup className="view-menu" aria-label={label} value={shown}>
       {names.map((name) => (
@@ -53,9 +53,9 @@ function ViewGroup({ label, names }: { readonly label: string; readonly names: r
 
 /** The entries of the View menu, which the main menu repeats for toolbars that have no room for View. */
 export function ViewItems(): ReactNode {
-  const showsMarks = useView((state) => state.showsMarks);
+  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const marks = useAction("protocolMarks");
-  const shown = useView(({ picture }) => getViewName(picture));
+  const shown = useView(({ view }) => getViewName(view));
   const others = VIEW_NAMES.filter((name) => name !== shown);
   const unavailable = useView(
     useShallow((state) => others.filter((name) => getUnavailableReason(getViewAction(name), state) !== undefined)),
@@ -64,7 +64,7 @@ export function ViewItems(): ReactNode {
   const common = VIEW_NAMES.filter((name) => !advanced.includes(name) && !unavailable.includes(name));
   return (
     <>
-      <CheckItem checked={showsMarks} onChange={marks.perform}>
+      <CheckItem checked={showsProtocolMarks} onChange={marks.perform}>
         {marks.name}
       </CheckItem>
       <Menu.Group className="rows halves gap-0" aria-label="Panels">

@@ -8,7 +8,7 @@ const ViewMenu = lazyPopup("The list of views", () => import("./ViewMenu.tsx"));
 
 /** Opens the list of views and panels. Unless `isShort` is set, its label names the current view. */
 export function ViewSwitcher({ isShort }: { readonly isShort: boolean }): ReactNode {
-  const name = useView(({ picture }) => `View: ${VIEWS[getViewName(picture)].label}`);
+  const name = useView(({ view }) => `View: ${VIEWS[getViewName(view)].label}`);
   return (
     <PopupButton className="bar-view" name={name} opens="menu" popup={ViewMenu}>
       {isShort ? "View" : name}

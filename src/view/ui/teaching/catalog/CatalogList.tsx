@@ -37,13 +37,13 @@ interface CatalogItemProps {
 function CatalogItem({ row, startRef }: CatalogItemProps) {
   const services = useServices();
   const close = useCloseDialog();
-  const isOpen = useView(({ lesson }) => lesson?.name === row.name);
+  const isOpen = useView(({ scenario }) => scenario?.name === row.name);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const summaryId = `catalog-${row.name}`;
   const verb = isOpen ? "Restart" : "Start";
-  const start = (presents: boolean) => {
+  const start = (isPresenting: boolean) => {
     close();
-    startCatalogEntry(services, row, presents);
+    startCatalogEntry(services, row, isPresenting);
   };
   return (
     <li className="catalog-row line-above" aria-current={isOpen ? "true" : undefined}>

@@ -74,7 +74,7 @@ export function LessonsDialog() {
       wide="gallery"
       focus={suggestedButton}
       // Do not return the focus if a lesson is opening. Enter must advance the lesson, not reopen this dialog.
-      returnsFocus={() => store.getState().opensLesson === undefined}
+      returnsFocus={() => store.getState().loadingScenario === undefined}
     >
       <div className="catalog">
         <label className="catalog-search row box ringed target pad-x-2">

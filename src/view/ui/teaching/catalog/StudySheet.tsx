@@ -27,7 +27,7 @@ function PartSummary({ part, lessons }: { readonly part: CatalogPart; readonly l
         .map(({ name, number, title }) => (
           <p key={name}>
             {number} <b className="study-title">{title}.</b>{" "}
-            {lessons.find((lesson) => lesson.name === name)?.chapter.facts.takeHome}{" "}
+            {lessons.find((scenario) => scenario.name === name)?.lesson.facts.takeHome}{" "}
             <b className="unbroken">{FORMULAS[name]}</b>
           </p>
         ))}

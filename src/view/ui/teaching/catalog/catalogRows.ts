@@ -30,9 +30,9 @@ export interface CatalogRow extends CatalogEntry, EntryDescription {
 }
 
 function describeLesson(name: string): EntryDescription {
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) return { summary: lesson.problem };
-  const { question, minutes } = lesson.chapter.facts;
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) return { summary: scenario.problem };
+  const { question, minutes } = scenario.lesson.facts;
   const guesses = loadCompletedLessons()[name];
   const lead = hasRetiredGuess(name, guesses ?? []) ? "In an earlier version, you answered" : "You answered";
   return {

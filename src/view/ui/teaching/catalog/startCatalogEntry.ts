@@ -14,8 +14,12 @@ function loadCornerCase(name: string): LoadedScenario | undefined {
 }
 
 /** Opens a lesson, puzzle or corner case in a run of its own and, if `presents` is true, presents it to a class. */
-export function startCatalogEntry(services: AppServices, { kind, name, title }: CatalogEntry, presents = false): void {
-  const presentIfAsked = () => presents && services.store.setState({ presents });
+export function startCatalogEntry(
+  services: AppServices,
+  { kind, name, title }: CatalogEntry,
+  isPresenting = false,
+): void {
+  const presentIfAsked = () => isPresenting && services.store.setState({ isPresenting });
   if (kind === "lesson") {
     followLecture(services, undefined);
     openLessonByName(services, name);

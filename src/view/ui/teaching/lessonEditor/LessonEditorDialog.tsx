@@ -160,7 +160,7 @@ function Editor({ lesson, onChange }: LessonProps) {
   const scene = scenes[place];
   const begin = () => {
     close();
-    services.store.setState({ ownLesson: undefined });
+    services.store.setState({ lessonDraft: undefined });
     services.store.getState().notify(`“${lesson.title}” is saved in Lessons. Your next scene will start a new lesson.`);
   };
   const failed = problem === undefined ? [] : [`The answers could not be computed: ${problem}`];
@@ -211,7 +211,7 @@ interface LessonEditorDialogProps {
 export default function LessonEditorDialog({ first }: LessonEditorDialogProps) {
   const services = useServices();
   const { store } = services;
-  const lesson = useView((state) => state.ownLesson);
+  const lesson = useView((state) => state.lessonDraft);
   useEffect(() => {
     if (first === undefined) return;
     const prepare = first === "addScene" ? addScene : reopenLessonEditor;
@@ -222,5 +222,5 @@ export default function LessonEditorDialog({ first }: LessonEditorDialogProps) {
     });
   }, [services, store, first]);
   if (lesson === undefined || first !== undefined) return null;
-  return <Editor lesson={lesson} onChange={(ownLesson) => store.setState({ ownLesson })} />;
+  return <Editor lesson={lesson} onChange={(lessonDraft) => store.setState({ lessonDraft })} />;
 }

@@ -57,10 +57,10 @@ export async function getInputsIfDifferent(
   return inputsDigest(inputs) === inputsDigest(lesson.inputs) ? undefined : clearScriptMarks(inputs);
 }
 
-function copyAsDraft({ title, chapter }: LoadedScenario, inputs: RunInputs): LessonDraft | undefined {
-  if (chapter === undefined) return undefined;
-  const { scenes, until } = chapter;
-  const facts = { ...chapter.facts, chapter: undefined, lecture: undefined };
+function copyAsDraft({ title, lesson }: LoadedScenario, inputs: RunInputs): LessonDraft | undefined {
+  if (lesson === undefined) return undefined;
+  const { scenes, until } = lesson;
+  const facts = { ...lesson.facts, chapter: undefined, lecture: undefined };
   return { id: createRandomId(), title, facts, scenes, until, inputs, place: 0 };
 }
 
@@ -77,12 +77,14 @@ export async function addScene({ session, store }: AppServices): Promise<void> {
   await session.pause();
   const open = await session.inputs();
   const inputs = clearScriptMarks(open.inputs);
-  const { ownLesson, lesson } = store.getState();
-  const made = ownLesson !== undefined && continuesRun(ownLesson.inputs, inputs) ? ownLesson : undefined;
-  const begun = made ?? (lesson && copyAsDraft(lesson, inputs)) ?? createDraft(inputs);
-  store.setState({ ownLesson: withSceneAt({ ...begun, inputs }, roundSceneTime(inputs, open.at)) });
-  if (made === undefined && ownLesson !== undefined) {
-    store.getState().notify(`“${ownLesson.title}” uses a different run and is saved in Lessons. This is a new lesson.`);
+  const { lessonDraft, scenario } = store.getState();
+  const made = lessonDraft !== undefined && continuesRun(lessonDraft.inputs, inputs) ? lessonDraft : undefined;
+  const begun = made ?? (scenario && copyAsDraft(scenario, inputs)) ?? createDraft(inputs);
+  store.setState({ lessonDraft: withSceneAt({ ...begun, inputs }, roundSceneTime(inputs, open.at)) });
+  if (made === undefined && lessonDraft !== undefined) {
+    store
+      .getState()
+      .notify(`“${lessonDraft.title}” uses a different run and is saved in Lessons. This is a new lesson.`);
   }
   store.getState().openDialog({ kind: "ownLesson" });
 }
@@ -90,18 +92,18 @@ export async function addScene({ session, store }: AppServices): Promise<void> {
 /** Any commands added to the lesson's run since the editor closed become part of the lesson. */
 export async function reopenLessonEditor(services: AppServices): Promise<void> {
   const { session, store } = services;
-  const { ownLesson, lesson } = store.getState();
-  if (ownLesson === undefined) return;
-  if (lesson?.name === ownLesson.id) return await leaveLessons(services);
+  const { lessonDraft, scenario } = store.getState();
+  if (lessonDraft === undefined) return;
+  if (scenario?.name === lessonDraft.id) return await leaveLessons(services);
   await session.pause();
   const inputs = clearScriptMarks((await session.inputs()).inputs);
-  if (continuesRun(ownLesson.inputs, inputs)) store.setState({ ownLesson: { ...ownLesson, inputs } });
+  if (continuesRun(lessonDraft.inputs, inputs)) store.setState({ lessonDraft: { ...lessonDraft, inputs } });
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
 function toPlayableLesson(own: LessonDraft) {
   const { id, title, facts, scenes, until, inputs } = own;
-  const chapter = { facts, scenes, until };
+  const lesson = { facts, scenes, until };
   return {
     name: id,
     title,
@@ -109,7 +111,7 @@ function toPlayableLesson(own: LessonDraft) {
     inputs: markAllScripted(inputs),
     at: lessonStartTime(own),
     speed: 1,
-    chapter,
+    lesson,
   };
 }
 
@@ -125,8 +127,8 @@ export function draftToScenarioText(lesson: LessonDraft): string {
 
 /** Converts the draft to the content of a share link. */
 export function draftToRunContent(own: LessonDraft): RunContent {
-  const lesson = toPlayableLesson(own);
-  return serializeLesson(lesson, lesson.chapter);
+  const scenario = toPlayableLesson(own);
+  return serializeLesson(scenario, scenario.lesson);
 }
 
 /** Saves the lesson in this browser, or deletes it if it has no scenes. Returns an error message on failure. */
@@ -152,17 +154,17 @@ export async function editSavedLesson(
     await openWithVectors(services, { by: "This lesson", data: found.wanted, goOn });
     return;
   }
-  const { title, chapter, at } = found;
-  if (chapter === undefined) return notify(`“${title}” has no scenes.`);
+  const { title, lesson, at } = found;
+  if (lesson === undefined) return notify(`“${title}” has no scenes.`);
   const unsupported = whyUnsupported("lessonEditor", found.inputs.config);
   if (unsupported !== undefined) return notify(unsupported);
   const inputs = clearScriptMarks(found.inputs);
   await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
   await services.session.pause();
-  const { facts, scenes, until } = chapter;
+  const { facts, scenes, until } = lesson;
   // `openDialog` would judge the editor by the former run, until the next frame arrives.
   services.store.setState({
-    ownLesson: { id, title, facts, scenes, until, inputs, place: 0 },
+    lessonDraft: { id, title, facts, scenes, until, inputs, place: 0 },
     dialog: { kind: "ownLesson" },
   });
 }

@@ -47,14 +47,14 @@ function FieldFrame({ question, lane, children }: FieldFrameProps) {
 /** The curve drawn in the current scene, submitted or not. Undefined before the first stroke. */
 function getDrawnCurve(state: ViewState): readonly number[] | undefined {
   const progress = selectLessonProgress(state);
-  const guess = progress?.guesses[progress.at];
+  const guess = progress?.guesses[progress.sceneIndex];
   return typeof guess === "object" ? guess : undefined;
 }
 
 function changeDrawnCurve({ store }: AppServices, change: (points: readonly number[]) => readonly number[]): void {
   const progress = selectLessonProgress(store.getState());
   if (progress !== undefined)
-    store.setState({ course: saveSketch(progress, change(resampleCurve(getDrawnCurve(store.getState())))) });
+    store.setState({ lessonProgress: saveSketch(progress, change(resampleCurve(getDrawnCurve(store.getState())))) });
 }
 
 /** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */

@@ -31,7 +31,7 @@ export function getHighlightedMember(progress: LessonProgress): Address | undefi
   if (progress.step === "said" || progress.step === "asking") return getCurrentScene(progress)?.look;
   if (progress.step !== "answered" || question === undefined || truth === undefined) return undefined;
   if (!explanationHolds(question, truth)) return undefined;
-  return explainWrongGuess(question, truth, progress.guesses[progress.at])?.look ?? question.look;
+  return explainWrongGuess(question, truth, progress.guesses[progress.sceneIndex])?.look ?? question.look;
 }
 
 /** The member that a diagram highlights for the open lesson. A preview shows another run, so it has no highlight. */
@@ -74,7 +74,7 @@ function ringAround(
 
 /** Shows each what-if value beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
-  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
+  const numbers = useView(({ whatIf }) => whatIf?.question.numbers);
   return placePins(layout, getNumberPins(numbers)).map(({ replica, room }) => (
     <span key={replica} className="what-if-pin large" style={placeAt(centreOf(room))}>
       <MemberWhatIfValues member={replica} />

@@ -40,7 +40,7 @@ function describeOutcome(progress: LessonProgress): StepText {
     return { title: "The question has no answer in this run.", more: question?.words ?? "" };
   if (!explanationHolds(question, truth))
     return { title: `In this run the answer is: ${formatSceneAnswer(question, truth)}.`, more: "" };
-  const guess = progress.guesses[progress.at];
+  const guess = progress.guesses[progress.sceneIndex];
   const reason = explainWrongGuess(question, truth, guess);
   // Some lessons have only a general explanation for the most common wrong guess.
   const isMissed = question.wrong === undefined && guess !== undefined && !isCorrectGuess(question, truth, guess);
@@ -52,8 +52,8 @@ function describeOutcome(progress: LessonProgress): StepText {
 }
 
 /** Returns the sentence of scene `at` with its values filled in, or an empty string if it is false for this run. */
-export function getSceneSentence({ chapter, plan }: LessonProgress, at: number): string {
-  const scene = chapter.scenes[at];
+export function getSceneSentence({ lesson, plan }: LessonProgress, at: number): string {
+  const scene = lesson.scenes[at];
   return scene === undefined || findSceneTextProblems(scene, plan[at]).length > 0
     ? ""
     : formatSceneText(scene, plan[at]);
@@ -62,14 +62,14 @@ export function getSceneSentence({ chapter, plan }: LessonProgress, at: number):
 /** The lesson's own text for this step; empty when the author has not written one yet. */
 function getAuthoredText(progress: LessonProgress): StepText {
   const [scene, question] = [getCurrentScene(progress), getSceneQuestion(progress)];
-  if (progress.step === "over") return { title: progress.chapter.facts.takeHome, more: "" };
+  if (progress.step === "over") return { title: progress.lesson.facts.takeHome, more: "" };
   if (scene === undefined) return { title: "", more: "" };
   // A scene's sentence is true only once the run has reached the scene.
   if (progress.step === "coming")
-    return { title: progress.at === 0 ? progress.chapter.facts.question : "The run continues.", more: "" };
+    return { title: progress.sceneIndex === 0 ? progress.lesson.facts.question : "The run continues.", more: "" };
   if (getStopTime(progress) === undefined)
     return { title: "The lesson’s next event does not happen in this run.", more: "" };
-  const say = getSceneSentence(progress, progress.at);
+  const say = getSceneSentence(progress, progress.sceneIndex);
   if (question !== undefined && !hasAnswerableQuestion(progress))
     return { title: say, more: "The question is skipped because it has no answer in this run." };
   if (question === undefined || progress.step === "said") return { title: say, more: "" };
@@ -107,7 +107,7 @@ function describeGuessResult(progress: LessonProgress): string {
   const [question, truth, guess] = [
     getSceneQuestion(progress),
     getSceneAnswer(progress),
-    progress.guesses[progress.at],
+    progress.guesses[progress.sceneIndex],
   ];
   if (progress.step !== "answered" || question === undefined || truth === undefined || guess === undefined) return "";
   if (Number.isNaN(truth.value)) return "";
@@ -146,7 +146,7 @@ export function LessonHeading({
 
 export default function LessonNarration() {
   const progress = useView(selectLessonProgress);
-  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   if (progress === undefined) return null;
   const told = getNarratedProgress(progress, isAwaited);
   return <LessonHeading {...describeLessonStep(told)} verdict={describeGuessResult(told)} />;

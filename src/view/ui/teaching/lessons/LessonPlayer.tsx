@@ -48,8 +48,8 @@ import { useLessonLayout } from "./sceneView.ts";
 /** The progress bar, with buttons to present or leave the lesson. */
 function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const { scenes } = progress.chapter;
-  const place = progress.step === "over" ? "The end" : `scene ${progress.at + 1} of ${scenes.length}`;
+  const { scenes } = progress.lesson;
+  const place = progress.step === "over" ? "The end" : `scene ${progress.sceneIndex + 1} of ${scenes.length}`;
   return (
     <>
       <p className="gap-1 line grow">
@@ -59,7 +59,7 @@ function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
             key={`${at} ${scene.say}`}
             className="lesson-dot grow round"
             aria-hidden="true"
-            data-done={at <= progress.at ? "" : undefined}
+            data-done={at <= progress.sceneIndex ? "" : undefined}
           />
         ))}
       </p>
@@ -111,7 +111,7 @@ function NavigationLinks({ progress }: { readonly progress: LessonProgress }) {
   const { step } = progress;
   const isComing = isPlayingToStop(progress);
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => void])[] = [
-    ["Back", progress.at > 0 || step === "answered" || step === "over", () => goToPreviousLessonStep(services)],
+    ["Back", progress.sceneIndex > 0 || step === "answered" || step === "over", () => goToPreviousLessonStep(services)],
     ["What if…", !isEmbedded() && !isComing, () => void openSandbox(services)],
     ["Just watch", step === "asking", () => answerLessonQuestion(services, undefined)],
     [
@@ -155,7 +155,7 @@ function Hint({ progress }: { readonly progress: LessonProgress }) {
 function FollowUp({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
-  const { tryThis } = progress.chapter.facts;
+  const { tryThis } = progress.lesson.facts;
   if (progress.step === "over" && tryThis !== "" && !isEmbedded())
     return (
       <p className="large">
@@ -163,7 +163,7 @@ function FollowUp({ progress }: { readonly progress: LessonProgress }) {
       </p>
     );
   if (progress.step !== "answered" || question === undefined || truth === undefined) return null;
-  const outcome = { question, truth, guess: progress.guesses[progress.at] };
+  const outcome = { question, truth, guess: progress.guesses[progress.sceneIndex] };
   return (
     <>
       <QuestionOutcome {...outcome} />
@@ -174,7 +174,7 @@ function FollowUp({ progress }: { readonly progress: LessonProgress }) {
 
 function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   const question = progress.step === "asking" ? getSceneQuestion(progress) : undefined;
-  const name = useView(({ lesson }) => lesson?.name);
+  const name = useView(({ scenario }) => scenario?.name);
   // Focus a new lesson, except in an iframe, where that would steal the focus from the host page.
   useEffect(() => {
     if (name !== undefined && !isEmbedded() && document.activeElement?.closest("[role=dialog]") === null)
@@ -198,12 +198,12 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
     <LessonPanel
       name="Lesson"
       step={progress.step}
-      place={`${progress.at} ${progress.step}`}
+      place={`${progress.sceneIndex} ${progress.step}`}
       covers={shouldHideSettings(progress)}
       head={<LessonHeader progress={progress} />}
       told={told}
     >
-      {question === undefined ? null : <AnswerControls key={progress.at} question={question} />}
+      {question === undefined ? null : <AnswerControls key={progress.sceneIndex} question={question} />}
       <div className="row wrap gap-4">
         <NextButton progress={progress} />
         <div className="row wrap gap-4">
@@ -215,7 +215,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
 }
 
 function LoadingLesson() {
-  const question = useView(({ opensLesson }) => opensLesson?.chapter?.facts.question ?? "");
+  const question = useView(({ loadingScenario }) => loadingScenario?.lesson?.facts.question ?? "");
   const text = useView(isReplayLoading)
     ? { title: REPLAY_LOADING_TEXT, more: "" }
     : { title: question, more: "Loading the lesson…" };
@@ -232,7 +232,7 @@ function LoadingLesson() {
 export default function LessonPlayer() {
   const services = useServices();
   const progress = useView(selectLessonProgress);
-  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   const isFree = useView(isExploringLesson);
   const isLoading = useView(isLessonLoading);
   const isPlayed = progress !== undefined;

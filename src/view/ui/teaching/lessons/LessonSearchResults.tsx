@@ -63,10 +63,10 @@ const MAX_NOWRAP_CHARS = 20;
 export function LessonSearchResults() {
   const isMap = useView(isSceneOnMap);
   const isPreview = useView(({ preview }) => preview !== undefined);
-  const presents = useView((state) => state.presents);
+  const isPresenting = useView((state) => state.isPresenting);
   if (useSearchReveal() || isMap) return null;
   // Outside a presentation the what-if answer covers the table, which must keep its size under the pointer.
-  if (isPreview && presents) return <PreviewResults />;
+  if (isPreview && isPresenting) return <PreviewResults />;
   return (
     <>
       <MissingProduct />
@@ -100,7 +100,7 @@ function LocalResults() {
     const progress = selectLessonProgress(state);
     return progress === undefined || findLocalSearch(state, progress) === undefined
       ? undefined
-      : `${state.runId} ${progress.at}`;
+      : `${state.runId} ${progress.sceneIndex}`;
   });
   const [found, setFound] = useState<{
     readonly place: string;

@@ -13,16 +13,16 @@ export function LessonWhatIf() {
     // Offer the values only on the original run. The user's own changes could override them and make their text false.
     return open?.step === "answered" && !open.isChanged ? open : undefined;
   });
-  const isAwaited = useView(({ awaitsPicture, dragging }) => awaitsPicture && dragging === undefined);
+  const isAwaited = useView(({ isAwaitingView, whatIf }) => isAwaitingView && whatIf === undefined);
   useEffect(() => {
-    const [question, from] = [progress && getSceneQuestion(progress), progress?.plan[progress.at]?.at];
+    const [question, from] = [progress && getSceneQuestion(progress), progress?.plan[progress.sceneIndex]?.at];
     const { drag } = question ?? {};
     if (progress === undefined || question === undefined || drag === undefined || from === undefined || isAwaited)
       return;
-    const { until: end } = progress.chapter;
+    const { until: end } = progress.lesson;
     const until = drag.until ?? question.until;
     return startWhatIf(services, {
-      drag,
+      question: drag,
       from,
       until,
       end,

@@ -52,7 +52,7 @@ function useStepMessages(): { readonly way: MessageSequence | undefined } | unde
     useView((state) => selectMessageDiagramSpan(state)?.to),
   ];
   const preview = useView((state) => state.preview);
-  const hasDrag = useView(({ dragging }) => dragging !== undefined);
+  const hasDrag = useView(({ whatIf }) => whatIf !== undefined);
   const [found, setFound] = useState<{ readonly to: Micros; readonly way: MessageSequence | undefined }>();
   useEffect(() => {
     if (from === undefined || to === undefined) return undefined;
@@ -147,9 +147,7 @@ function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
 
 /** Marks how long the client waited before the what-if value was changed. */
 function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
-  const former = useView((state) =>
-    state.preview === undefined ? undefined : getPreviousWriteLatency(state.dragging),
-  );
+  const former = useView((state) => (state.preview === undefined ? undefined : getPreviousWriteLatency(state.whatIf)));
   if (former === undefined || former > toMillis(length)) return null;
   const x = toPercent(former / toMillis(length));
   const isRight = 2 * former > toMillis(length);

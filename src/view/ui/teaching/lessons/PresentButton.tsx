@@ -8,14 +8,14 @@ import { useMediaQuery } from "../../shared/hooks/useMediaQuery.ts";
 /** Presents the current lesson or puzzle to a class. Hidden on phones and in iframes. */
 export function PresentButton() {
   const { store } = useServices();
-  const presents = useView((state) => state.presents);
-  if (useMediaQuery(PHONE_VIEWPORT) || presents || isEmbedded()) return null;
+  const isPresenting = useView((state) => state.isPresenting);
+  if (useMediaQuery(PHONE_VIEWPORT) || isPresenting || isEmbedded()) return null;
   return (
     <Button
       className="fixed"
       kind="quiet"
       title="Present to a class (F)"
-      onClick={() => store.setState({ presents: true })}
+      onClick={() => store.setState({ isPresenting: true })}
     >
       <Presentation size={18} aria-hidden="true" />
       Present<span className="only-read"> to a class</span> <kbd>F</kbd>

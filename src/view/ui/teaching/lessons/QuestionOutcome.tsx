@@ -89,7 +89,7 @@ export function OtherModeLink({ question: { again: mode } }: Pick<OutcomeProps, 
 /** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */
 export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
   const services = useServices();
-  const hasAnother = useView((state) => selectLessonProgress(state)?.chapter.facts.another !== undefined);
+  const hasAnother = useView((state) => selectLessonProgress(state)?.lesson.facts.another !== undefined);
   const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
   const trial = explainWrongGuess(question, truth, guess)?.trial;
   return (

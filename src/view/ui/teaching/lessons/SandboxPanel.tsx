@@ -68,7 +68,7 @@ export function SandboxButtons() {
   const name = useRealRunView((state) => getFaultTarget(state)?.name);
   const isCut = useRealRunView(({ cuts }) => cuts.length > 0);
   const cluster = useRealRunView(({ config }) => config?.cluster);
-  const showsLoad = useView(({ picture }) => picture === "load");
+  const showsLoad = useView(({ view }) => view === "load");
   const choice = (key: keyof typeof SANDBOX_ACTIONS, say: string) => (
     <ChoiceButton sign={key.toUpperCase()} say={say} onChoose={() => void SANDBOX_ACTIONS[key](services)} />
   );
@@ -87,9 +87,9 @@ export function SandboxButtons() {
 
 /** Suggests something to try until the user makes a change, and then narrates the effect. */
 export function describeSandbox(state: ViewState): { readonly title: string; readonly more: string } {
-  const { lesson, undoRuns } = state;
-  if (undoRuns.at(-1)?.lesson === lesson) {
-    const ofDiagram = isNarratedDiagram(state.picture) ? state.shownStory : undefined;
+  const { scenario, undoRuns } = state;
+  if (undoRuns.at(-1)?.scenario === scenario) {
+    const ofDiagram = isNarratedDiagram(state.view) ? state.shownStory : undefined;
     const { sentence, reason } = ofDiagram ?? selectShardedStory(state) ?? selectStory(state);
     return { title: sentence, more: reason };
   }
@@ -111,7 +111,7 @@ function PlayLink() {
 export function SandboxPanel() {
   const services = useServices();
   const { title, more } = useEqualView(describeSandbox);
-  const isIdle = useView((state) => state.picture !== "load" && areClientsIdle(state));
+  const isIdle = useView((state) => state.view !== "load" && areClientsIdle(state));
   useEffect(() => playOnFirstCommand(services), [services]);
   return (
     <LessonPanel

@@ -7,9 +7,9 @@ import { MODEL_VERSION } from "../../../../model/protocol/config/config.ts";
 import type { LoadedScenario } from "../../../store/uiState.ts";
 
 /** A loaded scenario that has scenes and questions. */
-export type LoadedLesson = LoadedScenario & { readonly chapter: NonNullable<LoadedScenario["chapter"]> };
+export type LoadedLesson = LoadedScenario & { readonly lesson: NonNullable<LoadedScenario["lesson"]> };
 
-type LessonFacts = LoadedLesson["chapter"]["facts"];
+type LessonFacts = LoadedLesson["lesson"]["facts"];
 
 /** Returns the lesson, or the reason why it cannot be loaded. `seed` overrides the lesson's seed. */
 export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | { readonly problem: string } {
@@ -21,14 +21,14 @@ export function loadBuiltInLesson(name: string, seed?: number): LoadedLesson | {
   const { title, about, config, commands, view, lesson, scenes, until } = made.value;
   if (lesson === undefined) return { problem: `“${name}” is a scenario, not a lesson.` };
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
-  return { name, title, about, inputs, at: view.at, speed: view.speed, chapter: { facts: lesson, scenes, until } };
+  return { name, title, about, inputs, at: view.at, speed: view.speed, lesson: { facts: lesson, scenes, until } };
 }
 
 /** Returns all built-in lessons in teaching order. */
 export function loadBuiltInLessons(): readonly LoadedLesson[] {
   return lessonNames.flatMap((name) => {
-    const lesson = loadBuiltInLesson(name);
-    return "problem" in lesson ? [] : [lesson];
+    const scenario = loadBuiltInLesson(name);
+    return "problem" in scenario ? [] : [scenario];
   });
 }
 
@@ -38,8 +38,8 @@ const factsByName = new Map<string, LessonFacts>();
 export function getBuiltInLessonFacts(name: string): LessonFacts {
   const cached = factsByName.get(name);
   if (cached !== undefined) return cached;
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  factsByName.set(name, lesson.chapter.facts);
-  return lesson.chapter.facts;
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  factsByName.set(name, scenario.lesson.facts);
+  return scenario.lesson.facts;
 }

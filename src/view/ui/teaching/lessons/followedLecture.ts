@@ -7,9 +7,9 @@ const ENTRY_KEY = "replicascope-followed-lecture";
 /** Undefined returns to the order of the catalog. Choosing a lecture, even the same one, restarts the timetable's clock. */
 export function followLecture({ store }: AppServices, name: string | undefined): void {
   if (name === undefined && store.getState().followedLecture === undefined) return;
-  store.setState(({ presenting }) => ({
+  store.setState(({ lecture }) => ({
     followedLecture: name,
-    presenting: presenting && { ...presenting, course: undefined },
+    lecture: lecture && { ...lecture, timetableStart: undefined },
   }));
   writeEntry({ [ENTRY_KEY]: name });
 }

@@ -11,10 +11,10 @@ import { playLesson } from "./lessonPlayback.ts";
 
 /** Returns undefined after the last lesson. A sandbox counts as the lesson it was opened from. */
 export function getNextLessonName({
-  lesson,
+  scenario,
   followedLecture,
-}: Pick<UiState, "lesson" | "followedLecture">): string | undefined {
-  return lesson && getLessonNameAfter(lesson.name, followedLecture);
+}: Pick<UiState, "scenario" | "followedLecture">): string | undefined {
+  return scenario && getLessonNameAfter(scenario.name, followedLecture);
 }
 
 /** Opens the lesson list if `name` is undefined. */
@@ -39,10 +39,10 @@ export function openNextLesson(services: AppServices): void {
 /** Repeats the current question on a different run, and then resumes the lesson at its next scene. */
 export async function askAboutAnotherRun(services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const [{ lesson }, progress] = [state, selectLessonProgress(state)];
-  const name = progress?.chapter.facts.another;
-  if (lesson === undefined || progress === undefined || name === undefined) return;
+  const [{ scenario }, progress] = [state, selectLessonProgress(state)];
+  const name = progress?.lesson.facts.another;
+  if (scenario === undefined || progress === undefined || name === undefined) return;
   const other = loadBuiltInLesson(name);
   if ("problem" in other) return state.notify(other.problem);
-  await playLesson(services, { ...other, within: { lesson, left: nextScene(progress) } });
+  await playLesson(services, { ...other, suspendedLesson: { scenario, progress: nextScene(progress) } });
 }

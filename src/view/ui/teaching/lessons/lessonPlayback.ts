@@ -30,12 +30,12 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import type { LoadedLesson } from "./builtInLessons.ts";
 
-function hasScenes(lesson: LoadedScenario | undefined): lesson is LoadedLesson {
-  return lesson?.chapter !== undefined;
+function hasScenes(scenario: LoadedScenario | undefined): scenario is LoadedLesson {
+  return scenario?.lesson !== undefined;
 }
 
-function formatGuesses({ chapter, guesses }: LessonProgress): readonly string[] {
-  return chapter.scenes.flatMap(({ ask }, at) => {
+function formatGuesses({ lesson, guesses }: LessonProgress): readonly string[] {
+  return lesson.scenes.flatMap(({ ask }, at) => {
     const guess = guesses[at];
     const said = ask === undefined || guess === undefined ? "" : formatGuess(ask, guess);
     return said === "" ? [] : [said];
@@ -46,8 +46,8 @@ function formatGuesses({ chapter, guesses }: LessonProgress): readonly string[] 
 function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
   const { store } = services;
   // If the event for which a scene waits never happens in this run, only the text of the scene is shown.
-  store.setState({ course: getStopTime(progress) === undefined ? arriveAtStop(progress) : progress });
-  if (progress.step === "over") saveCompletedLesson(store.getState().lesson?.name ?? "", formatGuesses(progress));
+  store.setState({ lessonProgress: getStopTime(progress) === undefined ? arriveAtStop(progress) : progress });
+  if (progress.step === "over") saveCompletedLesson(store.getState().scenario?.name ?? "", formatGuesses(progress));
   return moveRun(services, progress);
 }
 
@@ -81,20 +81,20 @@ export type ResumePoint = Parameters<typeof resumeLessonProgress>[1] &
 /** Marks `lesson` as loading until `open` finishes or the user opens another lesson. */
 async function withLoadingState(
   { store }: AppServices,
-  lesson: LoadedScenario,
+  scenario: LoadedScenario,
   open: () => Promise<void>,
 ): Promise<void> {
-  store.setState({ opensLesson: lesson });
+  store.setState({ loadingScenario: scenario });
   try {
     await open();
   } finally {
-    store.setState(({ opensLesson }) => (opensLesson === lesson ? { opensLesson: undefined } : {}));
+    store.setState(({ loadingScenario }) => (loadingScenario === scenario ? { loadingScenario: undefined } : {}));
   }
 }
 
 /** Saves the current run and opens a lesson in its place. `left` is the progress to resume from. */
-export function playLesson(services: AppServices, lesson: LoadedScenario, left?: ResumePoint): Promise<void> {
-  return withLoadingState(services, lesson, () => loadAndPlay(services, lesson, left));
+export function playLesson(services: AppServices, scenario: LoadedScenario, left?: ResumePoint): Promise<void> {
+  return withLoadingState(services, scenario, () => loadAndPlay(services, scenario, left));
 }
 
 /** A distinct name keeps a side run separate from its lesson in links and vote counts. */
@@ -102,16 +102,16 @@ const SIDE_RUN_SUFFIX = "/changed";
 
 export const REPLAY_LOADING_TEXT = "Preparing the replay…";
 
-export function isReplayLoading({ opensLesson }: ViewState): boolean {
-  return opensLesson?.name.endsWith(SIDE_RUN_SUFFIX) === true;
+export function isReplayLoading({ loadingScenario }: ViewState): boolean {
+  return loadingScenario?.name.endsWith(SIDE_RUN_SUFFIX) === true;
 }
 
 /** Shows progress while `open` prepares a variant of the lesson's run. Further calls are ignored meanwhile. */
 export async function prepareReplay(services: AppServices, open: () => Promise<void>): Promise<void> {
-  const { lesson } = services.store.getState();
-  if (!hasScenes(lesson) || isLessonLoading(services.store.getState())) return;
+  const { scenario } = services.store.getState();
+  if (!hasScenes(scenario) || isLessonLoading(services.store.getState())) return;
   // A lesson counts as loading only while its chapter is another object than the open chapter.
-  const replay = { ...lesson, name: lesson.name + SIDE_RUN_SUFFIX, chapter: { ...lesson.chapter } };
+  const replay = { ...scenario, name: scenario.name + SIDE_RUN_SUFFIX, lesson: { ...scenario.lesson } };
   await withLoadingState(services, replay, open);
 }
 
@@ -121,37 +121,36 @@ export async function playSideRun(
   { inputs, scenes, until }: NarratedRun,
   at: Micros,
 ): Promise<void> {
-  const { lesson } = services.store.getState();
+  const { scenario } = services.store.getState();
   const left = selectLessonProgress(services.store.getState());
-  if (lesson === undefined || left === undefined) return;
-  const chapter = { facts: { ...left.chapter.facts, another: undefined }, scenes, until };
+  if (scenario === undefined || left === undefined) return;
+  const lesson = { facts: { ...left.lesson.facts, another: undefined }, scenes, until };
   await playLesson(services, {
-    ...lesson,
-    name: lesson.name + SIDE_RUN_SUFFIX,
+    ...scenario,
+    name: scenario.name + SIDE_RUN_SUFFIX,
     inputs,
     at,
-    chapter,
-    within: { lesson, left },
+    lesson,
+    suspendedLesson: { scenario, progress: left },
   });
 }
 
 async function loadAndPlay(
   services: AppServices,
-  lesson: LoadedScenario,
+  scenario: LoadedScenario,
   left: ResumePoint | undefined,
 ): Promise<void> {
-  const { chapter, inputs } = lesson;
-  if (chapter === undefined) return await startLesson(services, lesson);
+  const { lesson, inputs } = scenario;
+  if (lesson === undefined) return await startLesson(services, scenario);
   // Reuse the cached answers if they belong to the unchanged run, so that returning is instant.
-  const known = left?.isChanged === false && left.plan?.length === chapter.scenes.length ? left.plan : undefined;
-  const plan =
-    known ?? (await notifyOnError(services, () => services.planScenes(inputs, chapter.scenes, chapter.until)));
+  const known = left?.isChanged === false && left.plan?.length === lesson.scenes.length ? left.plan : undefined;
+  const plan = known ?? (await notifyOnError(services, () => services.planScenes(inputs, lesson.scenes, lesson.until)));
   if (plan === undefined) return;
-  await startLesson(services, lesson);
-  if (services.store.getState().lesson?.chapter !== chapter) return;
+  await startLesson(services, scenario);
+  if (services.store.getState().scenario?.lesson !== lesson) return;
   blurActiveElement();
-  services.store.getState().leaveNotice();
-  await continueFrom(services, createLessonProgress(chapter, plan), left);
+  services.store.getState().clearTemporaryNotice();
+  await continueFrom(services, createLessonProgress(lesson, plan), left);
 }
 
 /** Moves to the scene where the user left off, or to the first scene. */
@@ -164,58 +163,58 @@ async function continueFrom(
   await notifyOnError(services, async () => {
     // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
     if (left !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
-    if (services.store.getState().lesson?.chapter === progress.chapter) await showStep(services, progress);
+    if (services.store.getState().scenario?.lesson === progress.lesson) await showStep(services, progress);
   });
 }
 
 /** Computes the answers for the current run, including the user's changes. */
 async function planCurrentRun(
   { session, planScenes }: AppServices,
-  { chapter, inputs: own }: LoadedLesson,
+  { lesson, inputs: own }: LoadedLesson,
   abortSignal?: AbortSignal,
 ) {
   const { inputs, at } = await session.inputs();
-  const plan = await planScenes(inputs, chapter.scenes, chapter.until, abortSignal);
+  const plan = await planScenes(inputs, lesson.scenes, lesson.until, abortSignal);
   return { plan, isChanged: inputsDigest(inputs) !== inputsDigest(own), at };
 }
 
 /** Resumes a lesson whose run is already open. Without `left`, it starts from the first scene. */
-export function resumeOpenLesson(services: AppServices, lesson: LoadedLesson, left?: ResumePoint): Promise<void> {
+export function resumeOpenLesson(services: AppServices, scenario: LoadedLesson, left?: ResumePoint): Promise<void> {
   const { store } = services;
-  store.setState({ lesson, hidesLesson: false });
-  return withLoadingState(services, lesson, async () => {
-    const { plan, isChanged } = await planCurrentRun(services, lesson);
-    if (store.getState().lesson === lesson)
-      await continueFrom(services, { ...createLessonProgress(lesson.chapter, plan), isChanged }, left);
+  store.setState({ scenario, isScenarioCardHidden: false });
+  return withLoadingState(services, scenario, async () => {
+    const { plan, isChanged } = await planCurrentRun(services, scenario);
+    if (store.getState().scenario === scenario)
+      await continueFrom(services, { ...createLessonProgress(scenario.lesson, plan), isChanged }, left);
   });
 }
 
 /** Computes the answers of a changed run. It is paused meanwhile, so that it cannot pass the next stop. */
 async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal): Promise<void> {
   const { session, store } = services;
-  const { lesson, undoRuns } = store.getState();
-  if (!hasScenes(lesson)) return;
+  const { scenario, undoRuns } = store.getState();
+  if (!hasScenes(scenario)) return;
   await session.pause();
   // A further change starts another computation, which makes this one obsolete.
-  const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().lesson === lesson;
+  const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().scenario === scenario;
   try {
-    const { at, ...found } = await planCurrentRun(services, lesson, abortSignal);
+    const { at, ...found } = await planCurrentRun(services, scenario, abortSignal);
     const progress = selectLessonProgress(store.getState());
     if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, found, at));
   } catch (error) {
     if (!isNewest()) return;
     await session.hold(undefined);
-    store.setState({ course: undefined });
+    store.setState({ lessonProgress: undefined });
     store.getState().notify(`This lesson’s questions do not apply to this run: ${errorMessage(error)}`, "undo");
   }
 }
 
 /** Discards the user's changes and returns to the lesson's original run, at the same scene. */
 export async function restoreLessonRun(services: AppServices): Promise<void> {
-  const { lesson, course } = services.store.getState();
-  if (!hasScenes(lesson) || course === undefined) return;
+  const { scenario, lessonProgress } = services.store.getState();
+  if (!hasScenes(scenario) || lessonProgress === undefined) return;
   // A new object identity signals that the lesson has restarted.
-  await playLesson(services, { ...lesson, chapter: { ...lesson.chapter } }, course);
+  await playLesson(services, { ...scenario, lesson: { ...scenario.lesson } }, lessonProgress);
 }
 
 /** Applies a state transition to the current lesson. */
@@ -223,15 +222,15 @@ function step(services: AppServices, move: (progress: LessonProgress) => LessonP
   const progress = selectLessonProgress(services.store.getState());
   const next = progress && move(progress);
   if (next === undefined || next === progress) return;
-  services.store.getState().leaveNotice();
+  services.store.getState().clearTemporaryNotice();
   void notifyOnError(services, () => showStep(services, next));
 }
 
 /** Returns the parent lesson once a side run has reached its last step. */
-export function getLessonToReturnTo(state: ViewState): LoadedScenario["within"] {
+export function getLessonToReturnTo(state: ViewState): LoadedScenario["suspendedLesson"] {
   const progress = selectLessonProgress(state);
   const isAtEnd = progress !== undefined && canAdvanceScene(progress) && nextScene(progress).step === "over";
-  return isAtEnd ? state.lesson?.within : undefined;
+  return isAtEnd ? state.scenario?.suspendedLesson : undefined;
 }
 
 /** The seek in progress for each session, so that a second key press does not restart it. */
@@ -250,11 +249,15 @@ async function jumpTo({ session }: AppServices, goal: Micros): Promise<void> {
 /** Advances the lesson, but never past an unanswered question. If the run is playing towards a stop, seeks there. */
 export function goToNextLessonStep(services: AppServices): void {
   // The current step's view has not rendered yet.
-  if (services.store.getState().awaitsPicture) return;
+  if (services.store.getState().isAwaitingView) return;
   const progress = selectLessonProgress(services.store.getState());
-  const within = getLessonToReturnTo(services.store.getState());
-  if (within !== undefined) {
-    void playLesson(services, { ...within.lesson, chapter: within.left.chapter }, within.left);
+  const suspendedLesson = getLessonToReturnTo(services.store.getState());
+  if (suspendedLesson !== undefined) {
+    void playLesson(
+      services,
+      { ...suspendedLesson.scenario, lesson: suspendedLesson.progress.lesson },
+      suspendedLesson.progress,
+    );
     return;
   }
   const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
@@ -282,7 +285,7 @@ export function syncLessonWithRun(services: AppServices): () => void {
     const progress = selectLessonProgress(state);
     if (progress === undefined) return;
     // Every change to a run is undoable, so watching the undo stack detects them all.
-    if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.chapter === progress.chapter) {
+    if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.lesson === progress.lesson) {
       planning?.abort();
       planning = new AbortController();
       const { signal } = planning;
@@ -291,6 +294,6 @@ export function syncLessonWithRun(services: AppServices): () => void {
     if (!isPlayingToStop(progress) || state.preview !== undefined) return;
     const goal = getStopTime(progress);
     if (goal !== undefined && state.virtualNow >= goal && !state.playing)
-      store.setState({ course: arriveAtStop(progress) });
+      store.setState({ lessonProgress: arriveAtStop(progress) });
   });
 }

@@ -9,16 +9,16 @@ export function toInitialRunContent({ inputs, at, speed }: LoadedScenario): RunC
   return createPausedRunContent(clearScriptMarks(inputs), at, speed);
 }
 
-export function serializeLesson(lesson: LoadedScenario, chapter: GuidedLesson): RunContent {
-  return { ...toInitialRunContent(lesson), chapter: { ...chapter, title: lesson.title } };
+export function serializeLesson(scenario: LoadedScenario, lesson: GuidedLesson): RunContent {
+  return { ...toInitialRunContent(scenario), chapter: { ...lesson, title: scenario.title } };
 }
 
 /** Returns undefined if the content is a plain run without questions. */
 export function deserializeLesson(
-  { inputs, place, speed, chapter }: RunContent,
+  { inputs, place, speed, chapter: lesson }: RunContent,
   name: string,
 ): LoadedScenario | undefined {
-  if (chapter === undefined) return undefined;
-  const { title, facts } = chapter;
-  return { name, title, about: facts.question, inputs: markAllScripted(inputs), at: place.at, speed, chapter };
+  if (lesson === undefined) return undefined;
+  const { title, facts } = lesson;
+  return { name, title, about: facts.question, inputs: markAllScripted(inputs), at: place.at, speed, lesson };
 }

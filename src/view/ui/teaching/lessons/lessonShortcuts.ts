@@ -47,9 +47,9 @@ export function installLessonShortcuts(services: AppServices): () => void {
       focused?.closest(KEY_CONSUMER_SELECTOR) &&
       (focused.closest(".what-if-number, .diagram [role=slider]") === null || event.key.startsWith("Arrow"));
     if (services.store.getState().dialog !== undefined || isOwn) return;
-    const { singleKeys, dragging } = services.store.getState();
+    const { hasSingleKeyShortcuts, whatIf } = services.store.getState();
     // Users can disable single-key shortcuts, because speech input may trigger them by mistake (WCAG 2.1.4).
-    if (event.key.length === 1 && !singleKeys) return;
+    if (event.key.length === 1 && !hasSingleKeyShortcuts) return;
     const take = (act: () => unknown) => {
       event.preventDefault();
       event.stopPropagation();
@@ -61,7 +61,7 @@ export function installLessonShortcuts(services: AppServices): () => void {
     // replica.
     if (isLessonLoading(services.store.getState())) return /^\d$/.test(key) ? take(() => undefined) : undefined;
     if (selectLessonProgress(services.store.getState()) === undefined) return;
-    if (key === "n" && dragging !== undefined && dragging.chosen.length > 1)
+    if (key === "n" && whatIf !== undefined && whatIf.chosen.length > 1)
       return take(() => updateWhatIf(services, (one) => applyWhatIfKey(one, "otherNumber")));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE_SELECTOR)) take(() => pressEnter(services));
     else if (key === "b") take(() => goToPreviousLessonStep(services));

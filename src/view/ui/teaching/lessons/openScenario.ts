@@ -18,14 +18,14 @@ export async function openScenario(
   name: string,
   choices: ScenarioOverrides = {},
 ): Promise<void> {
-  const { notify, notifyToStay } = services.store.getState();
+  const { notify, notifyUntilDismissed } = services.store.getState();
   await loadWordVectorsIfNeeded(text);
   const found = parseScenarioRun(text, name, choices);
   if (!("problem" in found)) {
     await playLesson(services, found);
     // Readers of an embedded run cannot fix the file, so do not warn them.
-    const isShown = services.store.getState().lesson === found && !isEmbedded(location.search);
-    return isShown && found.warning !== undefined ? notifyToStay(found.warning) : undefined;
+    const isShown = services.store.getState().scenario === found && !isEmbedded(location.search);
+    return isShown && found.warning !== undefined ? notifyUntilDismissed(found.warning) : undefined;
   }
   if (found.wanted === undefined) return notify(found.problem);
   const goOn = (data: ImportedDataset) => openScenario(services, text, name, { ...choices, data });

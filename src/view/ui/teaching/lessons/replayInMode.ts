@@ -27,18 +27,18 @@ export function replayQuestionInMode(services: AppServices, mode: ReplicationMod
 }
 
 async function planAndReplay(services: AppServices, mode: ReplicationMode): Promise<void> {
-  const { lesson } = services.store.getState();
+  const { scenario } = services.store.getState();
   const progress = selectLessonProgress(services.store.getState());
   const { ask, speed = 1 } = (progress && getCurrentScene(progress)) ?? {};
-  if (lesson === undefined || progress === undefined || ask === undefined) return;
-  const { config, commands } = lesson.inputs;
-  const inputs = { ...lesson.inputs, config: { ...config, cluster: { ...config.cluster, mode } } };
-  const { scenes, until } = progress.chapter;
+  if (scenario === undefined || progress === undefined || ask === undefined) return;
+  const { config, commands } = scenario.inputs;
+  const inputs = { ...scenario.inputs, config: { ...config, cluster: { ...config.cluster, mode } } };
+  const { scenes, until } = progress.lesson;
   const plan = await notifyOnError(services, () =>
-    services.planScenes(inputs, scenes.slice(0, progress.at + 1), until),
+    services.planScenes(inputs, scenes.slice(0, progress.sceneIndex + 1), until),
   );
   if (plan === undefined || selectLessonProgress(services.store.getState()) !== progress) return;
-  const { at: stop, answer } = plan[progress.at] ?? {};
+  const { at: stop, answer } = plan[progress.sceneIndex] ?? {};
   if (stop === undefined || answer === undefined)
     return services.store
       .getState()

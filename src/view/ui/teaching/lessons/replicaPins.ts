@@ -19,7 +19,7 @@ interface Pin {
 export function getAnswerPins(progress: LessonProgress): readonly Pin[] {
   const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
-  const guess = progress.guesses[progress.at];
+  const guess = progress.guesses[progress.sceneIndex];
   const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
   if (typeof guess !== "number" || guess === truth.value) return [right];
   return [right, { replica: guess, say: "your guess", isRight: false }];

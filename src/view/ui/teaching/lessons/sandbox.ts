@@ -40,8 +40,8 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 import { playLesson, playSideRun, prepareReplay } from "./lessonPlayback.ts";
 
-export function getOpenSandbox(state: Pick<ViewState, "lesson">): LoadedScenario | undefined {
-  return isExploringLesson(state) ? state.lesson : undefined;
+export function getOpenSandbox(state: Pick<ViewState, "scenario">): LoadedScenario | undefined {
+  return isExploringLesson(state) ? state.scenario : undefined;
 }
 
 /** Names of the panels that the text of a lesson can mention. "shop" is a result's page. */
@@ -74,9 +74,9 @@ interface SandboxOptions {
 /** Opens the sandbox on the lesson's run and performs the initial actions. */
 async function startSandbox(services: AppServices, { at, speed, about, actions = [] }: SandboxOptions): Promise<void> {
   const { session, store } = services;
-  const { lesson } = store.getState();
+  const { scenario } = store.getState();
   const progress = selectLessonProgress(store.getState());
-  if (lesson === undefined || progress === undefined) return;
+  if (scenario === undefined || progress === undefined) return;
   await notifyOnError(services, async () => {
     // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
     // first.
@@ -86,15 +86,15 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
     if (at !== undefined) await session.seek(at);
     await session.setPlaybackRate(speed);
     const free = {
-      ...lesson,
-      at: at ?? lesson.at,
+      ...scenario,
+      at: at ?? scenario.at,
       speed,
       about,
-      chapter: undefined,
-      within: { lesson, left: progress },
+      lesson: undefined,
+      suspendedLesson: { scenario, progress },
     };
-    store.setState({ lesson: free, course: undefined, hidesLesson: false, chosenItem: undefined });
-    store.getState().leaveNotice();
+    store.setState({ scenario: free, lessonProgress: undefined, isScenarioCardHidden: false, chosenItem: undefined });
+    store.getState().clearTemporaryNotice();
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
     const { inputs, at: now } = await session.inputs();
     const [first, ...more] = compileButtonPress(actions, inputs, now);
@@ -106,9 +106,9 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
 }
 
 /** Returns the time of the question in scene `at`, and a suitable speed for watching its answer. */
-function getQuestionTiming({ plan, chapter }: LessonProgress, at: number) {
+function getQuestionTiming({ plan, lesson }: LessonProgress, at: number) {
   const { at: stop = seconds(0), answer } = plan[at] ?? {};
-  if (isNarratedDiagram(chapter.scenes[at]?.picture)) return { at: stop, speed: REAL_RATE };
+  if (isNarratedDiagram(lesson.scenes[at]?.picture)) return { at: stop, speed: REAL_RATE };
   return { at: stop, speed: speedFor(toSeconds(answer?.reveal ?? stop) - toSeconds(stop)) };
 }
 
@@ -116,7 +116,7 @@ function getQuestionTiming({ plan, chapter }: LessonProgress, at: number) {
 export async function openSandbox(services: AppServices): Promise<void> {
   const progress = selectLessonProgress(services.store.getState());
   if (progress === undefined) return;
-  const { speed } = getQuestionTiming(progress, progress.at);
+  const { speed } = getQuestionTiming(progress, progress.sceneIndex);
   await startSandbox(services, { speed, about: "" });
 }
 
@@ -125,12 +125,12 @@ export async function openSandbox(services: AppServices): Promise<void> {
  * side lesson. Any other trial opens the sandbox.
  */
 export async function tryGuess(services: AppServices, trial: GuessTrial): Promise<void> {
-  const { lesson } = services.store.getState();
+  const { scenario } = services.store.getState();
   const progress = selectLessonProgress(services.store.getState());
   const scene = progress && getCurrentScene(progress);
-  if (lesson === undefined || progress === undefined || scene === undefined) return;
-  const { at, speed } = getQuestionTiming(progress, progress.at);
-  const run = buildGuessTrialRun({ inputs: lesson.inputs, until: progress.chapter.until }, scene, at, trial);
+  if (scenario === undefined || progress === undefined || scene === undefined) return;
+  const { at, speed } = getQuestionTiming(progress, progress.sceneIndex);
+  const run = buildGuessTrialRun({ inputs: scenario.inputs, until: progress.lesson.until }, scene, at, trial);
   await prepareReplay(services, () =>
     run === undefined
       ? startSandbox(services, { at, speed, about: trial.say, actions: trial.actions })
@@ -147,15 +147,15 @@ export async function tryLessonSuggestion(services: AppServices): Promise<void> 
   const progress = selectLessonProgress(store.getState());
   if (progress === undefined) return;
   const last = progress.plan.findLastIndex(({ answer }) => answer !== undefined);
-  const { tryThis: about, firstStep, tryFrom } = progress.chapter.facts;
+  const { tryThis: about, firstStep, tryFrom } = progress.lesson.facts;
   const { at, speed } = getQuestionTiming(progress, Math.max(0, last));
   const end = progress.plan.at(-1);
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await startSandbox(services, { at: from, speed, about, actions: firstStep });
   const panel = findMentionedPanel(about);
   if (panel === "shop") openResult(services, undefined);
-  else if (panel !== undefined) store.getState().setPanel(panel);
-  else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
+  else if (panel !== undefined) store.getState().openPanel(panel);
+  else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().openView("rules");
 }
 
 /** Resumes playback after the user's first change. Returns a function that cancels this. */
@@ -170,10 +170,10 @@ export function playOnFirstCommand({ session, store }: AppServices): () => void 
 
 /** Returns to the lesson's original run, at the step where the user left it. */
 export async function leaveSandbox(services: AppServices): Promise<void> {
-  const within = getOpenSandbox(services.store.getState())?.within;
-  if (within === undefined) return;
-  const { lesson, left } = within;
-  await playLesson(services, { ...lesson, chapter: { ...left.chapter } }, left);
+  const suspendedLesson = getOpenSandbox(services.store.getState())?.suspendedLesson;
+  if (suspendedLesson === undefined) return;
+  const { scenario, progress } = suspendedLesson;
+  await playLesson(services, { ...scenario, lesson: { ...progress.lesson } }, progress);
 }
 
 /** Raises the playback speed if a failover would take too long to watch. */
@@ -240,10 +240,10 @@ async function stepWriteQuorum(services: AppServices, by: number): Promise<void>
 }
 
 /** True if no more writes will occur: the write rate is zero and the script has none left. */
-export function areClientsIdle({ config, lesson, virtualNow }: ViewState): boolean {
+export function areClientsIdle({ config, scenario, virtualNow }: ViewState): boolean {
   const sends = ({ at, command: { kind } }: TimedCommand) =>
     kind === "reembed" || (at > virtualNow && (kind === "write" || kind === "setRates"));
-  return config?.workload.writesPerSecond === 0 && lesson?.inputs.commands.some(sends) === false;
+  return config?.workload.writesPerSecond === 0 && scenario?.inputs.commands.some(sends) === false;
 }
 
 /** Makes the clients send ten writes a second. */

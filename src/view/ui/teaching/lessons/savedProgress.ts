@@ -15,59 +15,64 @@ import type { ViewState } from "../../../store/viewStore.ts";
 import { type LoadedLesson, loadBuiltInLesson } from "./builtInLessons.ts";
 import type { ResumePoint } from "./lessonPlayback.ts";
 
-function toSavedScene({ at, step, guesses }: ResumePoint): SavedLessonProgress {
-  return { at, step: step === "answered" || step === "over" ? step : "stop", guesses };
+function toSavedScene({ sceneIndex, step, guesses }: ResumePoint): SavedLessonProgress {
+  return { at: sceneIndex, step: step === "answered" || step === "over" ? step : "stop", guesses };
 }
 
 function fromSavedScene({ at, step, guesses }: SavedLessonProgress): ResumePoint {
-  return { at, step: step === "stop" ? "coming" : step === "free" ? "over" : step, guesses };
+  return { sceneIndex: at, step: step === "stop" ? "coming" : step === "free" ? "over" : step, guesses };
 }
 
 /** A side run saves only the name of its lesson, which may have come from a link with its choices in another order. */
-function toBuiltInChoices({ lesson, left }: NonNullable<LoadedScenario["within"]>): LessonProgress {
-  const builtIn = loadBuiltInLesson(lesson.name);
-  if ("problem" in builtIn) return left;
-  const guesses = left.guesses.map((guess, at) => {
-    const [asked, today] = [left.chapter.scenes[at]?.ask, builtIn.chapter.scenes[at]?.ask];
+function toBuiltInChoices({ scenario, progress }: NonNullable<LoadedScenario["suspendedLesson"]>): LessonProgress {
+  const builtIn = loadBuiltInLesson(scenario.name);
+  if ("problem" in builtIn) return progress;
+  const guesses = progress.guesses.map((guess, at) => {
+    const [asked, today] = [progress.lesson.scenes[at]?.ask, builtIn.lesson.scenes[at]?.ask];
     if (typeof guess !== "number" || asked?.kind !== "choose" || today?.kind !== "choose") return guess;
     const position = today.choices.findIndex(({ is }) => deepEqual(is, asked.choices[guess]?.is));
     return position < 0 ? undefined : position;
   });
-  return { ...left, guesses };
+  return { ...progress, guesses };
 }
 
 /** Adds the open puzzle, or the progress in the current lesson, to a run that is about to be saved. */
 export function attachLessonProgress(content: RunContent, state: ViewState): RunContent {
-  const { lesson } = state;
+  const { scenario } = state;
   const progress = selectLessonProgress(state);
-  const within = lesson?.within;
-  if (lesson === undefined) return content;
-  if (lesson.puzzle !== undefined) return { ...content, puzzle: lesson.puzzle };
+  const suspendedLesson = scenario?.suspendedLesson;
+  if (scenario === undefined) return content;
+  if (scenario.puzzle !== undefined) return { ...content, puzzle: scenario.puzzle };
   if (progress === undefined) {
-    if (within === undefined || lesson.chapter !== undefined) return content;
-    const chapter = { ...within.left.chapter, title: lesson.title };
-    return { ...content, chapter, scene: { ...toSavedScene(within.left), step: "free" } };
+    if (suspendedLesson === undefined || scenario.lesson !== undefined) return content;
+    const lesson = { ...suspendedLesson.progress.lesson, title: scenario.title };
+    return { ...content, chapter: lesson, scene: { ...toSavedScene(suspendedLesson.progress), step: "free" } };
   }
-  const own = { ...content, chapter: { ...progress.chapter, title: lesson.title }, scene: toSavedScene(progress) };
-  return within === undefined
+  const own = { ...content, chapter: { ...progress.lesson, title: scenario.title }, scene: toSavedScene(progress) };
+  return suspendedLesson === undefined
     ? own
-    : { ...own, within: { lesson: within.lesson.name, scene: toSavedScene(toBuiltInChoices(within)) } };
+    : {
+        ...own,
+        within: { lesson: suspendedLesson.scenario.name, scene: toSavedScene(toBuiltInChoices(suspendedLesson)) },
+      };
 }
 
 /** A lesson with its saved progress (`left`), which is undefined if the user was in the sandbox. */
 export type RestoredLesson =
-  | { readonly lesson: LoadedLesson; readonly left: ResumePoint }
-  | { readonly lesson: LoadedScenario; readonly left: undefined };
+  | { readonly scenario: LoadedLesson; readonly left: ResumePoint }
+  | { readonly scenario: LoadedScenario; readonly left: undefined };
 
-function restorePlayState({ chapter }: LoadedLesson, scene: SavedLessonProgress): LessonProgress {
-  return { ...createLessonProgress(chapter, []), ...fromSavedScene(scene) };
+function restorePlayState({ lesson }: LoadedLesson, scene: SavedLessonProgress): LessonProgress {
+  return { ...createLessonProgress(lesson, []), ...fromSavedScene(scene) };
 }
 
 /** Restores the lesson that this side run belongs to, if that lesson still exists. */
-function restoreParentLesson({ within }: RunContent): Pick<LoadedScenario, "within"> {
+function restoreParentLesson({ within }: RunContent): Pick<LoadedScenario, "suspendedLesson"> {
   if (within === undefined) return {};
-  const lesson = loadBuiltInLesson(within.lesson);
-  return "problem" in lesson ? {} : { within: { lesson, left: restorePlayState(lesson, within.scene) } };
+  const scenario = loadBuiltInLesson(within.lesson);
+  return "problem" in scenario
+    ? {}
+    : { suspendedLesson: { scenario, progress: restorePlayState(scenario, within.scene) } };
 }
 
 /** Runs saved before model version 6 have no text in their search commands, so copy it from the built-in lesson. */
@@ -87,20 +92,23 @@ function restoreSearchTexts(inputs: RunInputs, name: string | undefined): RunInp
 
 /** The lesson that was saved with a run; undefined when there is none. */
 export function restoreSavedLesson(content: RunContent): RestoredLesson | undefined {
-  const { chapter, scene, inputs } = content;
-  if (chapter === undefined || scene === undefined) return undefined;
-  const { title, facts } = chapter;
-  const lesson = {
+  const { chapter: lesson, scene, inputs } = content;
+  if (lesson === undefined || scene === undefined) return undefined;
+  const { title, facts } = lesson;
+  const scenario = {
     name: content.lesson ?? title,
     title,
     about: facts.question,
     inputs: restoreSearchTexts(keepOnlyScripted(inputs), content.lesson),
-    at: lessonStartTime(chapter),
+    at: lessonStartTime(lesson),
     speed: 1,
-    chapter,
+    lesson,
   };
   if (scene.step !== "free")
-    return { lesson: { ...lesson, ...restoreParentLesson(content) }, left: fromSavedScene(scene) };
-  const free = { ...lesson, about: facts.tryThis, chapter: undefined };
-  return { lesson: { ...free, within: { lesson, left: restorePlayState(lesson, scene) } }, left: undefined };
+    return { scenario: { ...scenario, ...restoreParentLesson(content) }, left: fromSavedScene(scene) };
+  const free = { ...scenario, about: facts.tryThis, lesson: undefined };
+  return {
+    scenario: { ...free, suspendedLesson: { scenario, progress: restorePlayState(scenario, scene) } },
+    left: undefined,
+  };
 }

@@ -47,8 +47,8 @@ function getStepViewKey(state: ViewState): string | undefined {
 
 /** The diagram that stays open in a sandbox that was opened from its scene. */
 function selectKeptDiagram(state: ViewState): DiagramName | undefined {
-  const left = isExploringLesson(state) ? state.lesson?.within?.left : undefined;
-  const picture = left?.chapter.scenes[left.at]?.picture;
+  const left = isExploringLesson(state) ? state.scenario?.suspendedLesson?.progress : undefined;
+  const picture = left?.lesson.scenes[left.sceneIndex]?.picture;
   return isDiagramName(picture) && VIEWS[picture].staysInSandbox ? picture : undefined;
 }
 
@@ -62,11 +62,11 @@ function useSceneView(): void {
   const count = useView(countVisibleSearches);
   useEffect(() => {
     // `showPicture` would judge the view by the former run, until the lesson's first frame arrives.
-    const show = (picture: MainViewName): void => store.setState((state) => withViews([picture], state));
+    const show = (view: MainViewName): void => store.setState((state) => withViews([view], state));
     if (isMap) show("map");
     else if (isPlayed) show(diagram ?? "stage");
     else if (keptDiagram !== undefined) show(keptDiagram);
-    else if (isDiagramName(store.getState().picture)) show("stage");
+    else if (isDiagramName(store.getState().view)) show("stage");
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
     // The sandbox shows the same pair, but not its results while they would give away an answer.
@@ -82,30 +82,28 @@ function useSceneView(): void {
 /** Closes the panels and other views while mounted, and restores them afterwards. An iframe has none to close. */
 export function useLessonLayout(): void {
   const { store } = useServices();
-  const hasLesson = useView(({ lesson }) => lesson !== undefined);
+  const hasLesson = useView(({ scenario }) => scenario !== undefined);
   const hadLesson = useRef(hasLesson);
   useLayoutEffect(() => {
     hadLesson.current = hasLesson;
   }, [hasLesson]);
   useLayoutEffect(() => {
     if (isEmbedded()) return undefined;
-    const { showsMarks, sheetOpen, footOpen } = store.getState();
-    const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter(
-      (picture) => !isPageView(picture),
-    );
+    const { showsProtocolMarks, isPanelOpen, isTimelineOpen } = store.getState();
+    const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter((view) => !isPageView(view));
     resetSearch({ store });
-    store.setState({ showsMarks: false, footOpen: false, ...withViews([]) });
+    store.setState({ showsProtocolMarks: false, isTimelineOpen: false, ...withViews([]) });
     return () => {
       // Compare, the drill, or a diagram with its own story replaces the lesson and must stay open.
       const now = store.getState();
-      const staysOpen = isPageView(now.picture) || (!hadLesson.current && hasDiagramStory(now));
-      store.setState({ showsMarks, sheetOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
+      const staysOpen = isPageView(now.view) || (!hadLesson.current && hasDiagramStory(now));
+      store.setState({ showsProtocolMarks, isPanelOpen, isTimelineOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
   // A puzzle stays mounted when its presentation starts.
-  const presents = useView((state) => state.presents);
+  const isPresenting = useView((state) => state.isPresenting);
   useLayoutEffect(() => {
-    if (presents) resetSearch({ store });
-  }, [store, presents]);
+    if (isPresenting) resetSearch({ store });
+  }, [store, isPresenting]);
   useSceneView();
 }

@@ -24,8 +24,8 @@ import { useWaitForView } from "../../shared/hooks/useViewReady.ts";
 const MARK_DELAY_MS = 1_000;
 
 /** The searches in the lesson's run that `client` sends. */
-function listClientSearches({ lesson }: Pick<ViewState, "lesson">, client: ClientId) {
-  return (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+function listClientSearches({ scenario }: Pick<ViewState, "scenario">, client: ClientId) {
+  return (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "search" && command.client === client ? [{ at, command }] : [],
   );
 }
@@ -45,12 +45,12 @@ function isSearchMeasure(measure: Measure): measure is Extract<Measure, { client
 }
 
 /** Returns the measure that the current step is about, and the time range in which its search occurs. */
-function findSearchWindow({ chapter: { scenes }, plan, at, step }: LessonProgress) {
-  const [own, before] = [plan[at], plan[at - 1]];
-  if (step === "answered") return { measure: scenes[at]?.ask?.measure, from: own?.at, to: own?.answer?.reveal };
+function findSearchWindow({ lesson: { scenes }, plan, sceneIndex, step }: LessonProgress) {
+  const [own, before] = [plan[sceneIndex], plan[sceneIndex - 1]];
+  if (step === "answered") return { measure: scenes[sceneIndex]?.ask?.measure, from: own?.at, to: own?.answer?.reveal };
   if (step !== "said") return undefined;
-  const provided = scenes[at]?.provided?.find(({ measure }) => isSearchMeasure(measure))?.measure;
-  const asked = scenes.findLast((scene, place) => place < at && scene.ask !== undefined)?.ask?.measure;
+  const provided = scenes[sceneIndex]?.provided?.find(({ measure }) => isSearchMeasure(measure))?.measure;
+  const asked = scenes.findLast((scene, place) => place < sceneIndex && scene.ask !== undefined)?.ask?.measure;
   // In a side run, the search is issued together with the change, one microsecond before the first scene.
   const since = before?.answer?.reveal ?? (before?.at && before.at - 1);
   return { measure: provided ?? asked, from: typeof provided?.from === "number" ? provided.from : since, to: own?.at };
@@ -60,8 +60,8 @@ function findSearchWindow({ chapter: { scenes }, plan, at, step }: LessonProgres
 export const NOT_FOUND_NOTE = "not found";
 
 /** Returns the product as this client last wrote it before `until`, noting any later rename by another client. */
-function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, clientId: ClientId, id: string, until: Micros) {
-  const writes = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+function findExpectedProduct({ scenario }: Pick<ViewState, "scenario">, clientId: ClientId, id: string, until: Micros) {
+  const writes = (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "write" && command.draft.id === id && at <= until ? [command] : [],
   );
   const [own, last] = [writes.findLast(({ client }) => client === clientId)?.draft, writes.at(-1)?.draft];
@@ -71,7 +71,10 @@ function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, clientId: Cl
 }
 
 /** Returns undefined if the step is not about a search, or its question is still unanswered. */
-export function findStepSearch(state: Pick<ViewState, "lesson">, progress: LessonProgress): RevealedSearch | undefined {
+export function findStepSearch(
+  state: Pick<ViewState, "scenario">,
+  progress: LessonProgress,
+): RevealedSearch | undefined {
   const { measure, from, to } = findSearchWindow(progress) ?? {};
   if (measure === undefined || from === undefined || to === undefined || !isSearchMeasure(measure)) return undefined;
   const clientId = measure.client;
@@ -83,7 +86,7 @@ export function findStepSearch(state: Pick<ViewState, "lesson">, progress: Lesso
 /** Marks the wrong results shortly after they appear, unless the lecturer controls the marks. */
 function useDelayedMarks(place: string | undefined): void {
   const { store } = useServices();
-  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  const isAwaited = useView(({ isAwaitingView }) => isAwaitingView);
   const isMarked = useView(hasLecturerMarkedResults);
   useEffect(() => {
     if (place === undefined || isAwaited) return undefined;
@@ -100,7 +103,7 @@ export function useSearchReveal(): boolean {
   const { store } = useServices();
   const [isLarge, isCramped] = [useMediaQuery(LARGE_VIEWPORT), useMediaQuery(CRAMPED_VIEWPORT)];
   // A presentation has no text column, so the panel fits in a smaller viewport.
-  const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isEmbedded();
+  const hasRoom = useView(({ isPresenting }) => isLarge && (isPresenting || !isCramped)) && !isEmbedded();
   const place = useView((state) => {
     const progress = selectLessonProgress(state);
     // The map already shows the products, and a what-if message diagram needs the space.
@@ -108,7 +111,7 @@ export function useSearchReveal(): boolean {
     // Beside the panel the stage is too narrow to draw regions, and the replicas would leave their places.
     if (state.config?.cluster.regions?.length) return undefined;
     if (!hasRoom || progress === undefined || findStepSearch(state, progress) === undefined) return undefined;
-    return `${state.runId} ${progress.at}`;
+    return `${state.runId} ${progress.sceneIndex}`;
   });
   useEffect(() => {
     const { searchK, panel } = store.getState();

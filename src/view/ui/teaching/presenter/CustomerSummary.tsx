@@ -80,9 +80,9 @@ function concealPrice(client: ClientAudience): ClientAudience {
 
 export function CustomerSummary({ classSession }: { readonly classSession: ClassSessionView }) {
   const services = useServices();
-  const customers = useView(({ presenting }) => presenting?.classSession?.customers);
+  const customers = useView(({ lecture }) => lecture?.classSession?.customers);
   const isSent = useView((state) => getPhoneShop(state)?.key === MANUAL_SHOP_KEY);
-  const isMarked = useView((state) => getPhoneShop(state)?.key === state.presenting?.classSession?.toldIn);
+  const isMarked = useView((state) => getPhoneShop(state)?.key === state.lecture?.classSession?.markedShopId);
   const hasKeys = useView(showsSlides);
   // Render nothing in a lesson if no phones are connected.
   if (customers === undefined || classSession.customers === "" || (classSession.here === 0 && !isSent)) return null;

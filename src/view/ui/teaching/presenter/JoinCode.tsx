@@ -78,12 +78,12 @@ export function ResponseCount({ classSession }: { readonly classSession: ClassSe
 /** Shows the QR code full screen. */
 export function JoinScreen({ classSession }: { readonly classSession: ClassSessionView }) {
   const services = useServices();
-  const networks = useView(({ presenting }) => presenting?.classSession?.addresses.length ?? 0);
+  const networks = useView(({ lecture }) => lecture?.classSession?.addresses.length ?? 0);
   const nextNetwork = (): void => {
     updateClassSession(services.store, ({ addresses }) => ({
       addresses: [...addresses.slice(1), ...addresses.slice(0, 1)],
     }));
-    const [chosen] = services.store.getState().presenting?.classSession?.addresses ?? [];
+    const [chosen] = services.store.getState().lecture?.classSession?.addresses ?? [];
     if (chosen !== undefined) savePreferredAddress(chosen);
   };
   return (

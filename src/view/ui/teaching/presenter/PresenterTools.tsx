@@ -10,8 +10,8 @@ import { handlePresenterInput } from "./presenterActions.ts";
 
 export default function PresenterTools(): ReactNode {
   const services = useServices();
-  const lecture = useView(({ presenting }) => presenting?.lecture);
-  const hasClassSession = useView(({ presenting }) => presenting?.classSession !== undefined);
+  const lectureId = useView(({ lecture }) => lecture?.id);
+  const hasClassSession = useView(({ lecture }) => lecture?.classSession !== undefined);
   const hasKeys = useView(showsSlides);
   return (
     <>
@@ -27,7 +27,7 @@ export default function PresenterTools(): ReactNode {
         name="Open the lecturer’s window"
         title={`The lecturer’s window${hasKeys ? " (L)" : ""}`}
         Icon={NotebookText}
-        onClick={() => lecture !== undefined && void openLecturerWindow(lecture)}
+        onClick={() => lectureId !== undefined && void openLecturerWindow(lectureId)}
       />
       <IconButton
         name="End the presentation"

@@ -17,7 +17,7 @@ export function ProjectorMode(): null {
     return () => {
       stop();
       // Stay in full screen if the presentation continues with another run.
-      if (!services.store.getState().presents) void leaveFullscreen();
+      if (!services.store.getState().isPresenting) void leaveFullscreen();
     };
   }, [services]);
   return null;

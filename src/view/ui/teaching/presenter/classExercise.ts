@@ -34,32 +34,36 @@ export interface ClassExercise extends ExerciseResponses {
 }
 
 function findExercise(
-  { presenting }: ViewState,
-  lesson: LoadedScenario,
+  { lecture }: ViewState,
+  scenario: LoadedScenario,
   progress: LessonProgress | undefined,
 ): ClassExercise | undefined {
-  if (presenting === undefined || progress?.step !== "said") return undefined;
-  const [turn, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.at]?.at];
+  if (lecture === undefined || progress?.step !== "said") return undefined;
+  const [turn, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.sceneIndex]?.at];
   if (turn === undefined || from === undefined) return undefined;
   const hash = createHash();
-  feedText(hash, JSON.stringify([presenting.lecture, lesson.name, progress.at, from, turn]));
+  feedText(hash, JSON.stringify([lecture.id, scenario.name, progress.sceneIndex, from, turn]));
   const id = hashText(hash);
-  const taken = presenting.turns?.[id] ?? NO_RESULTS;
-  return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(lesson.inputs, turn, from) };
+  const taken = lecture.exercises?.[id] ?? NO_RESULTS;
+  return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(scenario.inputs, turn, from) };
 }
 
 /** Returns the current scene's exercise, if it has one. */
 export function getProjectedExercise(state: ViewState): ClassExercise | undefined {
-  return state.lesson === undefined || isLessonLoading(state)
+  return state.scenario === undefined || isLessonLoading(state)
     ? undefined
-    : findExercise(state, state.lesson, selectLessonProgress(state));
+    : findExercise(state, state.scenario, selectLessonProgress(state));
 }
 
 /** Returns the exercise on the phones. They keep it while the lecturer is in a sandbox or side run. */
 export function getPhoneExercise(state: ViewState): ClassExercise | undefined {
-  let turn = state.lesson && findExercise(state, state.lesson, selectLessonProgress(state));
-  for (let within = state.lesson?.within; within !== undefined; within = within.lesson.within) {
-    turn ??= findExercise(state, within.lesson, within.left);
+  let turn = state.scenario && findExercise(state, state.scenario, selectLessonProgress(state));
+  for (
+    let suspendedLesson = state.scenario?.suspendedLesson;
+    suspendedLesson !== undefined;
+    suspendedLesson = suspendedLesson.scenario.suspendedLesson
+  ) {
+    turn ??= findExercise(state, suspendedLesson.scenario, suspendedLesson.progress);
   }
   return turn;
 }
@@ -69,11 +73,11 @@ export function updateExercise(
   id: string,
   change: (taken: ExerciseResponses) => Partial<ExerciseResponses>,
 ): void {
-  const { presenting } = store.getState();
-  if (presenting === undefined) return;
-  const taken = presenting.turns?.[id] ?? NO_RESULTS;
-  const turns = { ...presenting.turns, [id]: { ...taken, ...change(taken) } };
-  store.setState({ presenting: { ...presenting, turns } });
+  const { lecture } = store.getState();
+  if (lecture === undefined) return;
+  const taken = lecture.exercises?.[id] ?? NO_RESULTS;
+  const turns = { ...lecture.exercises, [id]: { ...taken, ...change(taken) } };
+  store.setState({ lecture: { ...lecture, exercises: turns } });
 }
 
 /** The cache key for a submission's outcome. All submissions without an action share one key. */
@@ -104,7 +108,7 @@ export function listPendingSubmissions(exercise: ClassExercise): readonly (reado
  */
 export function handleExerciseInput(store: ViewStore, effect: PresenterAction): boolean {
   // "Reveal" is not offered until the scene's view has rendered.
-  const turn = store.getState().awaitsPicture ? undefined : getProjectedExercise(store.getState());
+  const turn = store.getState().isAwaitingView ? undefined : getProjectedExercise(store.getState());
   if (turn === undefined || effect !== (turn.isRevealed ? "sceneBefore" : "nextScene")) return false;
   updateExercise(store, turn.id, ({ isRevealed }) => ({ isRevealed: !isRevealed }));
   return true;
@@ -117,7 +121,9 @@ export function reopenUpcomingExercise(store: ViewStore): void {
   const state = store.getState();
   const progress = selectLessonProgress(state);
   const turn =
-    progress?.step === "coming" && state.lesson ? findExercise(state, state.lesson, arriveAtStop(progress)) : undefined;
+    progress?.step === "coming" && state.scenario
+      ? findExercise(state, state.scenario, arriveAtStop(progress))
+      : undefined;
   if (turn?.isRevealed === true) updateExercise(store, turn.id, () => ({ isRevealed: false }));
 }
 
@@ -128,7 +134,7 @@ export async function playSubmission(
   press: ExercisePress,
 ): Promise<void> {
   await notifyOnError(services, () => {
-    const run = buildPressReplay(placed, press, progress.chapter.until);
+    const run = buildPressReplay(placed, press, progress.lesson.until);
     return playSideRun(services, run, run.at);
   });
 }

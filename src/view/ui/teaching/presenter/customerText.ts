@@ -91,7 +91,7 @@ export function describePhoneStatus(
   const customers = shop && classSession.customers;
   const key = customers === undefined ? getUpcomingShopKey(state) : shop?.key;
   if (key === undefined) return { following, customers: "", tell: "" };
-  const isMarked = classSession.toldIn === key;
+  const isMarked = classSession.markedShopId === key;
   return {
     following,
     customers: customers === undefined ? "" : summarizeCustomers(customers, isMarked).sentence,

@@ -18,7 +18,7 @@ const links = new WeakMap<RunInputs, string>();
 /** Returns null if there is no exercise, or if the phones cannot simulate its run. */
 export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
   const turn = getPhoneExercise(state);
-  const classSession = state.presenting?.classSession;
+  const classSession = state.lecture?.classSession;
   if (turn === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
   const { id, task, progress, isRevealed } = turn;
   const { inputs, from, pressSteps, steps } = turn.placed;
@@ -26,14 +26,19 @@ export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
   links.set(inputs, link);
   if (link.length > MAX_EXERCISE_LINK_LENGTH) return null;
   const actions = turn.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
-  const words = { task, more: getSceneSentence(progress, progress.at), actions, measures: [...turn.placed.measures] };
+  const words = {
+    task,
+    more: getSceneSentence(progress, progress.sceneIndex),
+    actions,
+    measures: [...turn.placed.measures],
+  };
   return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...words };
 }
 
 /** Only a phone's first submission counts, even if a restarted server reports a different one. */
 export function recordSubmissions(store: ViewStore, { turn: id, phones }: Roster): void {
   if (id === undefined) return;
-  const known = store.getState().presenting?.turns?.[id]?.presses ?? {};
+  const known = store.getState().lecture?.exercises?.[id]?.presses ?? {};
   const fresh = phones.flatMap(({ tag, press }) =>
     press === undefined || tag in known ? [] : [[tag, press] as const],
   );

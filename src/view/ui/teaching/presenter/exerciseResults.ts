@@ -87,7 +87,7 @@ function describeEarlierWrites({ measures }: ScheduledExercise): string {
 /** Overrides the lecture's text while the current scene is an exercise. */
 export function withExerciseText(state: ViewState, lecture: LectureView): LectureView {
   const exercise = getProjectedExercise(state);
-  if (exercise === undefined || state.awaitsPicture) return lecture;
+  if (exercise === undefined || state.isAwaitingView) return lecture;
   const { room: classSession, notes } = lecture;
   if (exercise.isRevealed) {
     const { title, more, actions } = summarizeExercise(exercise);
@@ -99,7 +99,7 @@ export function withExerciseText(state: ViewState, lecture: LectureView): Lectur
   const more = state.notice?.text ?? "Choose one action, and when to take it.";
   const waits = {
     ...lecture,
-    premise: getSceneSentence(exercise.progress, exercise.progress.at),
+    premise: getSceneSentence(exercise.progress, exercise.progress.sceneIndex),
     title: exercise.task,
     more,
     actions,

@@ -38,19 +38,19 @@ export function hostClassSession(services: AppServices): () => void {
   let addresses: readonly string[] = [];
 
   const applyRoster = ({ question, isDoorOpen, phones }: Roster) => {
-    const { presenting } = store.getState();
-    if (presenting === undefined) return;
+    const { lecture } = store.getState();
+    if (lecture === undefined) return;
     const key = keys.get(question ?? "");
     const heard = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
-    const counted = key === undefined ? presenting : withPhoneVotes(presenting, key, heard);
+    const counted = key === undefined ? lecture : withPhoneVotes(lecture, key, heard);
     // After a reload, the first roster says whether new phones may join. From then on, this page decides.
-    const known = presenting.classSession ?? { isDoorOpen, showsCode: false, addresses };
+    const known = lecture.classSession ?? { isDoorOpen, showsCode: false, addresses };
     const here = phones.filter(({ isHere }) => isHere);
     const withCheck = (wanted: RunCheck) => here.filter(({ check }) => check === wanted).length;
     const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
     const classSession: ClassSessionState = { ...known, connection: "open", here: here.length, checks };
-    if (counted !== presenting || !deepEqual(classSession, presenting.classSession))
-      store.setState({ presenting: { ...counted, classSession } });
+    if (counted !== lecture || !deepEqual(classSession, lecture.classSession))
+      store.setState({ lecture: { ...counted, classSession } });
     run.takePhones(phones);
   };
   const onEvent = (event: LecturerEvent) => {
@@ -66,8 +66,8 @@ export function hostClassSession(services: AppServices): () => void {
     );
   };
   const onEnd = (why: ClassSessionState["connection"]): void => {
-    const { presenting, notify } = store.getState();
-    if (presenting?.classSession === undefined && why === "refused") notify(EXPIRED_URL_NOTICE);
+    const { lecture, notify } = store.getState();
+    if (lecture?.classSession === undefined && why === "refused") notify(EXPIRED_URL_NOTICE);
     updateClassSession(store, () => ({ connection: why }));
   };
   const connection: ClassServerConnection = new ClassServerConnection({ onEvent, onEnd });
@@ -75,7 +75,7 @@ export function hostClassSession(services: AppServices): () => void {
   const publish = () => {
     reopenUpcomingExercise(store);
     const state = store.getState();
-    const classSession = state.presenting?.classSession;
+    const classSession = state.lecture?.classSession;
     if (classSession === undefined) return;
     const [question, key] = [buildPhoneQuestion(state), questionKey(state)];
     if (question !== null && key !== undefined) keys.set(question.id, key);

@@ -75,10 +75,10 @@ const NEXT_LABELS: Readonly<Partial<Record<PresenterAction, string>>> = {
 const VOTE_LABELS = { first: "First vote", second: "Vote again", none: "" } as const;
 
 function describeUpcoming(progress: LessonProgress, nextLesson: string | undefined): string {
-  const { chapter, at, step } = progress;
-  const next = step === "over" ? undefined : chapter.scenes[at + 1];
-  if (next !== undefined) return `${getSceneSentence(progress, at + 1)} ${next.ask?.words ?? ""}`.trim();
-  if (step !== "over") return `Takeaway: ${chapter.facts.takeHome}`;
+  const { lesson, sceneIndex, step } = progress;
+  const next = step === "over" ? undefined : lesson.scenes[sceneIndex + 1];
+  if (next !== undefined) return `${getSceneSentence(progress, sceneIndex + 1)} ${next.ask?.words ?? ""}`.trim();
+  if (step !== "over") return `Takeaway: ${lesson.facts.takeHome}`;
   return nextLesson === undefined ? "This was the last lesson." : getBuiltInLessonFacts(nextLesson).question;
 }
 
@@ -113,19 +113,19 @@ function buildRunView(state: ViewState) {
 }
 
 function buildLoadingView(state: ViewState) {
-  const { opensLesson } = state;
+  const { loadingScenario } = state;
   return {
     ...EMPTY_LESSON_FIELDS,
-    title: isReplayLoading(state) ? REPLAY_LOADING_TEXT : `Opening “${opensLesson?.title}”…`,
+    title: isReplayLoading(state) ? REPLAY_LOADING_TEXT : `Opening “${loadingScenario?.title}”…`,
     more: "",
     notes: "Next will work once the lesson has loaded.",
-    coming: opensLesson?.chapter?.facts.question ?? "",
+    coming: loadingScenario?.lesson?.facts.question ?? "",
   };
 }
 
 /** True if the search panel and two rounds of votes leave no space on the projector for a summary of the votes. */
 function isCrowded(state: ViewState): boolean {
-  return state.sheetOpen && selectVotes(state).second !== undefined;
+  return state.isPanelOpen && selectVotes(state).second !== undefined;
 }
 
 /** Explains the most popular wrong answer in a step of its own. Without votes, only the lecturer sees the text. */
@@ -142,15 +142,15 @@ function buildMistakeView(state: ViewState, { step }: LessonProgress) {
 }
 
 function buildLessonView(state: ViewState, progress: LessonProgress) {
-  const { chapter, at, step } = progress;
+  const { lesson, sceneIndex, step } = progress;
   const [question, truth, votes] = [getSceneQuestion(progress), getSceneAnswer(progress), selectVotes(state)];
   const options = buildOptions(state, progress);
   const words = describeLessonStep(progress);
-  const hasPhones = (state.presenting?.classSession?.here ?? 0) > 0;
+  const hasPhones = (state.lecture?.classSession?.here ?? 0) > 0;
   const hands =
     step === "asking" ? describeHandCount(votes, hasPhones) : step === "answered" ? summarizeVotes(votes, options) : "";
   const invitation = question?.kind === "draw" ? "Which curve is closest?" : "";
-  const sentence = step === "asking" || step === "watching" ? getSceneSentence(progress, at) : "";
+  const sentence = step === "asking" || step === "watching" ? getSceneSentence(progress, sceneIndex) : "";
   const { note, upcoming, ...mistake } = buildMistakeView(state, progress);
   const status = mistake.refutation !== "" || (isCrowded(state) && step === "answered") ? "" : hands;
   const notes = [getCurrentScene(progress)?.notes, status === "" ? hands : "", note];
@@ -161,7 +161,7 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
     premise: sentence === words.title ? "" : sentence,
     title: words.title,
     more: state.notice?.text ?? (status || (step === "asking" ? invitation : words.more)),
-    place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
+    place: step === "over" ? "The end" : `Scene ${sceneIndex + 1} of ${lesson.scenes.length}`,
     options,
     advice: step === "asking" ? adviseLecturer(state, progress) : "",
     truth: getRevealedCurve(progress),
@@ -177,17 +177,17 @@ function buildLessonView(state: ViewState, progress: LessonProgress) {
 }
 
 /** Gives the lecturer the current what-if question and its shortcuts. */
-function describeWhatIfKeys({ drag, chosen, marked }: WhatIfState): string {
-  const other = drag.numbers.length > 1 ? " Press N to select the other number." : "";
-  return `${formatWhatIfQuestion(drag, chosen)} Press < or > to change “${drag.numbers[marked]?.label}”.${other}`;
+function describeWhatIfKeys({ question, chosen, marked }: WhatIfState): string {
+  const other = question.numbers.length > 1 ? " Press N to select the other number." : "";
+  return `${formatWhatIfQuestion(question, chosen)} Press < or > to change “${question.numbers[marked]?.label}”.${other}`;
 }
 
 /** Returns undefined if no lecture has been started. */
 export function buildLectureView(state: ViewState): LectureView | undefined {
-  const { presenting } = state;
-  if (presenting === undefined) return undefined;
-  const course = state.course && getNarratedProgress(state.course, state.awaitsPicture);
-  const told = { ...state, course, presenting: { ...presenting, isBlack: false, classSession: undefined } };
+  const { lecture } = state;
+  if (lecture === undefined) return undefined;
+  const lessonProgress = state.lessonProgress && getNarratedProgress(state.lessonProgress, state.isAwaitingView);
+  const told = { ...state, lessonProgress, lecture: { ...lecture, isBlack: false, classSession: undefined } };
   const progress = isLessonLoading(state) ? undefined : selectLessonProgress(told);
   const votes = selectVotes(state);
   const free = isLessonLoading(state) ? buildLoadingView : buildRunView;
@@ -200,16 +200,16 @@ export function buildLectureView(state: ViewState): LectureView | undefined {
     ...view,
     actions: [],
     ...(moved && { ...describeWhatIfResult(moved), options: [], refutation: "", trial: "" }),
-    numbers: state.dragging === undefined ? "" : describeWhatIfKeys(state.dragging),
+    numbers: state.whatIf === undefined ? "" : describeWhatIfKeys(state.whatIf),
     room: buildClassSessionView(state, votes, isVoting(state) ? 0 : view.options.length),
-    lesson: progress === undefined ? "" : (state.lesson?.name ?? ""),
+    lesson: progress === undefined ? "" : (state.scenario?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),
     hasSecond: votes.second !== undefined,
     otherVote: VOTE_LABELS[getOtherVotingRound(state) ?? "none"],
     talkingSince: isVoting(state) && sumVotes(votes.second) === undefined ? (votes.talkingSince ?? null) : null,
-    ...getLectureTiming(state, presenting),
+    ...getLectureTiming(state, lecture),
     next: progress?.step === "over" && getNextLessonName(state) === undefined ? "" : next,
-    isBlack: presenting.isBlack,
+    isBlack: lecture.isBlack,
   });
 }

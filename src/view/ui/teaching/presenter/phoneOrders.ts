@@ -45,5 +45,5 @@ export async function submitPhoneOrders(
   if (first === undefined) return;
   const { inputs: before } = progress;
   const given = { before, at: first.at, end: frame.travelled.end, name: "Orders from phones", rate: undefined };
-  store.getState().noteCommandGiven(given);
+  store.getState().recordChange(given);
 }

@@ -37,7 +37,7 @@ function buildOutcome(progress: LessonProgress, answers: readonly VoteOption[]):
  */
 export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
   const [open, key] = [isLessonLoading(state) ? undefined : selectLessonProgress(state), questionKey(state)];
-  const progress = open && getNarratedProgress(open, state.awaitsPicture);
+  const progress = open && getNarratedProgress(open, state.isAwaitingView);
   const question = progress && getSceneQuestion(progress);
   if (progress === undefined || question === undefined || progress.step === "coming" || progress.step === "said")
     return null;
@@ -45,13 +45,13 @@ export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
   const answers = buildVoteOptions(question, state.replicas, getSceneAnswer(progress));
   // Include the lecture id, so that a new lecture on the same server starts with no answers.
   const id = createHash();
-  feedText(id, `${state.presenting?.lecture} ${key}`);
+  feedText(id, `${state.lecture?.id} ${key}`);
   return {
     id: hashText(id),
     vote: selectVotes(state).second === undefined ? 1 : 2,
     isOpen: progress.step === "asking",
     words: question.words,
-    more: getSceneSentence(progress, progress.at),
+    more: getSceneSentence(progress, progress.sceneIndex),
     answers: answers.map(({ digit, say, curve }) => ({ digit, say, curve })),
     outcome: buildOutcome(progress, answers),
   };

@@ -20,23 +20,27 @@ export interface PhoneShop extends Omit<PhoneShopState, "isTold"> {
 export const MANUAL_SHOP_KEY = "sent";
 
 /** A scene's shop is open from its stop to the next one, except while its question is on the phones. */
-function getSceneShop(lesson: string | undefined, progress: LessonProgress): PhoneShop | undefined {
-  const { chapter, step } = progress;
+function getSceneShop(lessonName: string | undefined, progress: LessonProgress): PhoneShop | undefined {
+  const { lesson, step } = progress;
   if (hasAnswerableQuestion(progress) && step !== "coming" && step !== "over") return undefined;
-  const at = step === "coming" ? progress.at - 1 : progress.at;
-  const customers = chapter.scenes[at]?.customers;
+  const at = step === "coming" ? progress.sceneIndex - 1 : progress.sceneIndex;
+  const customers = lesson.scenes[at]?.customers;
   if (customers === undefined) return undefined;
-  return { key: `${lesson} ${at}`, search: phoneSearchFor(customers.search), takesOrders: customers.orders === true };
+  return {
+    key: `${lessonName} ${at}`,
+    search: phoneSearchFor(customers.search),
+    takesOrders: customers.orders === true,
+  };
 }
 
 /** Returns undefined if the phones should not show the shop. */
 export function getPhoneShop(state: ViewState): PhoneShop | undefined {
-  const { presenting, config, lesson, virtualNow, travelled } = state;
-  const classSession = presenting?.classSession;
+  const { lecture, config, scenario, virtualNow, travelled } = state;
+  const classSession = lecture?.classSession;
   if (classSession === undefined || classSession.whyVotesOnly !== undefined || isLessonLoading(state)) return undefined;
   if (config === undefined || !hasProductClients(config.workload)) return undefined;
   const progress = selectLessonProgress(state);
-  if (progress !== undefined) return getSceneShop(lesson?.name, progress);
+  if (progress !== undefined) return getSceneShop(scenario?.name, progress);
   if (classSession.sentSearch !== undefined) {
     // Refuse orders while the run is rewound, because they would start a new branch.
     return {
@@ -45,6 +49,6 @@ export function getPhoneShop(state: ViewState): PhoneShop | undefined {
       takesOrders: virtualNow >= travelled.end,
     };
   }
-  const left = isExploringLesson(state) ? lesson?.within?.left : undefined;
-  return left && getSceneShop(lesson?.name, left);
+  const left = isExploringLesson(state) ? scenario?.suspendedLesson?.progress : undefined;
+  return left && getSceneShop(scenario?.name, left);
 }

@@ -34,28 +34,33 @@ async function claimLecture(): Promise<LectureId> {
 }
 
 /** Reopens an interrupted lecture's lesson at its saved scene, and returns the lesson with its start time. */
-async function reopenLesson(services: AppServices, { place }: SavedLecture): Promise<Lecture["chapter"]> {
+async function reopenLesson(services: AppServices, { place }: SavedLecture): Promise<Lecture["timedLesson"]> {
   if (place === null) return undefined;
-  const lesson = restoreLectureLesson(place);
-  if ("problem" in lesson) {
-    services.store.getState().notify(lesson.problem);
+  const scenario = restoreLectureLesson(place);
+  if ("problem" in scenario) {
+    services.store.getState().notify(scenario.problem);
     return undefined;
   }
-  await playLesson(services, lesson, { ...place, guesses: place.guesses.map((guess) => guess ?? undefined) });
-  const chapter = selectLessonProgress(services.store.getState())?.chapter;
-  return chapter && { chapter, began: place.began };
+  await playLesson(services, scenario, {
+    ...place,
+    sceneIndex: place.at,
+    guesses: place.guesses.map((guess) => guess ?? undefined),
+  });
+  const lesson = selectLessonProgress(services.store.getState())?.lesson;
+  return lesson && { lesson, began: place.began };
 }
 
 async function begin(services: AppServices): Promise<void> {
   const left = loadInterruptedLecture();
   const lecture = await claimLecture();
   if (left !== undefined) followLecture(services, getSavedLectureName(left));
-  const chapter = left && (await reopenLesson(services, left));
-  const clocks = { began: left?.began ?? Date.now(), chapter, course: left?.course ?? undefined };
-  const counts = { votes: left ? restoreVotes(left) : {}, turns: left && restoreExercises(left) };
-  services.store.setState({ presenting: { lecture, isBlack: false, ...counts, ...clocks } });
+  const timedLesson = left && (await reopenLesson(services, left));
+  const clocks = { began: left?.began ?? Date.now(), timedLesson, timetableStart: left?.course ?? undefined };
+  const counts = { votes: left ? restoreVotes(left) : {}, exercises: left && restoreExercises(left) };
+  services.store.setState({ lecture: { id: lecture, isBlack: false, ...counts, ...clocks } });
   // A notice about the run does not fit the lecture, but one about a missing lesson must stay.
-  if (left === undefined && services.store.getState().lesson !== undefined) services.store.getState().leaveNotice();
+  if (left === undefined && services.store.getState().scenario !== undefined)
+    services.store.getState().clearTemporaryNotice();
 }
 
 /** Lectures that have started, by the store of their page. */
@@ -74,7 +79,7 @@ export async function startPresenting(services: AppServices): Promise<void> {
 
 /** Opens the presentation and continues the lecture that was interrupted in this tab. */
 export async function resumePresenting(services: AppServices): Promise<void> {
-  services.store.setState({ presents: true });
+  services.store.setState({ isPresenting: true });
   await startPresenting(services);
 }
 

@@ -48,10 +48,10 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
   seekQueues.set(session, queue);
   const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.travelled.fact}`;
   void queue.take(async () => {
-    if (seekQueues.get(session) !== queue || !store.getState().presents) return;
+    if (seekQueues.get(session) !== queue || !store.getState().isPresenting) return;
     const before = placeNow();
-    const { sheetOpen, panel } = store.getState();
-    if (sheetOpen && panel === "write") return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
+    const { isPanelOpen, panel } = store.getState();
+    if (isPanelOpen && panel === "write") return takeStep(services, id === "turnAfter" ? "next" : "back", "item");
     await performAction(actionById(id), services);
     await waitForFreshFrame(services);
     // A search that finds no event is slow, so drop the queued presses, which would each repeat it.
@@ -60,12 +60,12 @@ function seekToKeyEvent(services: AppServices, id: "turnAfter" | "turnBefore"): 
 }
 
 function setBlack({ store }: AppServices, isBlack: boolean): void {
-  store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, isBlack } }));
+  store.setState(({ lecture }) => ({ lecture: lecture && { ...lecture, isBlack } }));
 }
 
 function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServices) => void {
   return ({ store }) => {
-    if (store.getState().presenting?.classSession !== undefined)
+    if (store.getState().lecture?.classSession !== undefined)
       updateClassSession(store, (classSession) => ({ [flag]: !classSession[flag] }));
     else
       store.getState().notify("No class session is running. Start one with “npx --no-install replicascope --share”.");
@@ -75,7 +75,8 @@ function toggleSessionFlag(flag: "showsCode" | "isDoorOpen"): (services: AppServ
 /** Shows or hides the marks on stale results, on both the phones and the projector. */
 function toggleStaleMarks({ store }: AppServices): void {
   const key = getPhoneShop(store.getState())?.key ?? getUpcomingShopKey(store.getState());
-  if (key !== undefined) updateClassSession(store, ({ toldIn }) => ({ toldIn: toldIn === key ? undefined : key }));
+  if (key !== undefined)
+    updateClassSession(store, ({ markedShopId }) => ({ markedShopId: markedShopId === key ? undefined : key }));
 }
 
 /** Does nothing after the last lesson, so that an extra press keeps the takeaway on the projector. */
@@ -91,9 +92,9 @@ function tryMistake(services: AppServices): void {
 
 function setExplained({ store }: AppServices, isExplained: boolean): void {
   const state = store.getState();
-  const [{ presenting }, key, votes] = [state, questionKey(state), selectVotes(state)];
-  if (presenting === undefined || key === undefined || (votes.isExplained ?? false) === isExplained) return;
-  store.setState({ presenting: { ...presenting, votes: { ...presenting.votes, [key]: { ...votes, isExplained } } } });
+  const [{ lecture }, key, votes] = [state, questionKey(state), selectVotes(state)];
+  if (lecture === undefined || key === undefined || (votes.isExplained ?? false) === isExplained) return;
+  store.setState({ lecture: { ...lecture, votes: { ...lecture.votes, [key]: { ...votes, isExplained } } } });
 }
 
 function reveal(services: AppServices): void {
@@ -104,13 +105,13 @@ function reveal(services: AppServices): void {
 /** Both steps of a reveal describe the lesson's own run, so a what-if preview ends. */
 function showRevealStep(services: AppServices, isExplained: boolean): void {
   updateWhatIf(services, resetWhatIf);
-  services.store.getState().leaveNotice();
+  services.store.getState().clearTemporaryNotice();
   setExplained(services, isExplained);
 }
 
 function stepForward(services: AppServices): void {
   const state = services.store.getState();
-  if (getMistakeStep(state) === "next" && !state.awaitsPicture) showRevealStep(services, true);
+  if (getMistakeStep(state) === "next" && !state.isAwaitingView) showRevealStep(services, true);
   else goToNextLessonStep(services);
 }
 
@@ -120,7 +121,7 @@ function stepBack(services: AppServices): void {
 }
 
 function createWhatIfHandler(press: WhatIfKeyAction): (services: AppServices) => void {
-  return (services) => updateWhatIf(services, (dragging) => applyWhatIfKey(dragging, press));
+  return (services) => updateWhatIf(services, (whatIf) => applyWhatIfKey(whatIf, press));
 }
 
 const EFFECT_HANDLERS: Readonly<Record<PresenterAction, (services: AppServices) => void>> = {
@@ -154,12 +155,12 @@ export function handlePresenterInput(services: AppServices, pressed: PresenterBu
 
 /** Saves the number of raised hands for the answer at the index `place`. */
 export function setHandCount({ store }: AppServices, place: number, hands: number | undefined): void {
-  store.setState((state) => ({ presenting: withCountedHands(state, place, hands) }));
+  store.setState((state) => ({ lecture: withCountedHands(state, place, hands) }));
 }
 
 /** Starts the second vote after the class has discussed the question, or returns to the first one. */
 export function toggleSecondVote({ store }: AppServices): void {
-  store.setState((state) => ({ presenting: toggleVotingRound(state, Date.now()) }));
+  store.setState((state) => ({ lecture: toggleVotingRound(state, Date.now()) }));
 }
 
 /** Ignores vote updates for a question that is no longer current. */

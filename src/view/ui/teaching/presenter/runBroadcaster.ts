@@ -80,8 +80,8 @@ export class RunBroadcaster {
     if (frame === undefined || frame.opening !== undefined || frame.preview !== undefined) return;
     await this.#submitOrders(frame);
     const { runId, virtualNow, runHash, playing } = frame;
-    const toldIn = store.getState().presenting?.classSession?.toldIn;
-    const facts = [runId, virtualNow, runHash, playing, getPhoneShop(store.getState()), toldIn, this.#numbers];
+    const markedShopId = store.getState().lecture?.classSession?.markedShopId;
+    const facts = [runId, virtualNow, runHash, playing, getPhoneShop(store.getState()), markedShopId, this.#numbers];
     if (JSON.stringify(facts) === this.#lastStateKey) return;
     this.#lastStateKey = JSON.stringify(facts);
     const progress = await session.ask("progress");
@@ -92,7 +92,7 @@ export class RunBroadcaster {
     updateClassSession(store, () => ({ whyVotesOnly: undefined }));
     const shop = getPhoneShop(store.getState());
     this.#sendIfOpen({ kind: "run", run: { link, mark: toCommitMark(progress, playing) } });
-    const open = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: toldIn === shop.key };
+    const open = shop && { search: shop.search, takesOrders: shop.takesOrders, isTold: markedShopId === shop.key };
     this.#sendIfOpen({ kind: "shop", shop: open ?? null });
     const customers = shop && (await this.#computeCustomers(shop, frame, progress));
     updateClassSession(store, () => ({ customers }));

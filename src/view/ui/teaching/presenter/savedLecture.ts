@@ -77,37 +77,39 @@ function read(hands: readonly (number | null)[]): VoteCounts {
 }
 
 function capturePosition(state: ViewState, realNow: number) {
-  const { presenting } = state;
-  const within = selectLessonProgress(state) && state.lesson?.within;
+  const { lecture } = state;
+  const suspendedLesson = selectLessonProgress(state) && state.scenario?.suspendedLesson;
   // A reload during a side run resumes the parent lesson.
-  const [lesson, progress] =
-    within === undefined ? [state.lesson, selectLessonProgress(state)] : [within.lesson, within.left];
-  if (lesson === undefined || progress === undefined) return null;
+  const [scenario, progress] =
+    suspendedLesson === undefined
+      ? [state.scenario, selectLessonProgress(state)]
+      : [suspendedLesson.scenario, suspendedLesson.progress];
+  if (scenario === undefined || progress === undefined) return null;
   // A link can hold another version of a built-in lesson, and the guesses belong to that version.
-  const builtIn = loadBuiltInLesson(lesson.name);
-  const isBuiltIn = !("problem" in builtIn) && deepEqual(builtIn.chapter.scenes, progress.chapter.scenes);
+  const builtIn = loadBuiltInLesson(scenario.name);
+  const isBuiltIn = !("problem" in builtIn) && deepEqual(builtIn.lesson.scenes, progress.lesson.scenes);
   return {
-    name: lesson.name,
-    seed: lesson.inputs.config.seed,
-    text: isBuiltIn ? null : serializeRunDocument(serializeLesson(lesson, progress.chapter)),
-    at: progress.at,
+    name: scenario.name,
+    seed: scenario.inputs.config.seed,
+    text: isBuiltIn ? null : serializeRunDocument(serializeLesson(scenario, progress.lesson)),
+    at: progress.sceneIndex,
     step: progress.step,
     guesses: progress.guesses,
-    began: presenting?.chapter?.began ?? realNow,
+    began: lecture?.timedLesson?.began ?? realNow,
   };
 }
 
 /** `realNow` is the wall-clock time in epoch milliseconds. */
-export function serializeLecture(state: ViewState, presenting: Lecture, realNow: number): string {
-  const { began, course = null, votes } = presenting;
+export function serializeLecture(state: ViewState, lecture: Lecture, realNow: number): string {
+  const { began, timetableStart = null, votes } = lecture;
   const turns = Object.fromEntries(
-    Object.entries(presenting.turns ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
+    Object.entries(lecture.exercises ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
   );
   const { followedLecture = null } = state;
   return JSON.stringify({
     leftAt: realNow,
     began,
-    course,
+    course: timetableStart,
     followedLecture,
     choiceOrder: CHOICE_ORDER,
     votes,
@@ -169,12 +171,12 @@ export function restoreVotes({ votes }: SavedLecture): Readonly<Record<string, V
 }
 
 /** Before model version 8, only the introduction had a timetable. */
-export function getSavedLectureName({ followedLecture, course }: SavedLecture): string | undefined {
-  return followedLecture === undefined && course !== null ? "introduction" : (followedLecture ?? undefined);
+export function getSavedLectureName({ followedLecture, course: timetableStart }: SavedLecture): string | undefined {
+  return followedLecture === undefined && timetableStart !== null ? "introduction" : (followedLecture ?? undefined);
 }
 
 /** Returns the exercises by id. */
-export function restoreExercises({ turns = {} }: SavedLecture): Lecture["turns"] {
+export function restoreExercises({ turns = {} }: SavedLecture): Lecture["exercises"] {
   return Object.fromEntries(Object.entries(turns).map(([id, taken]) => [id, { ...taken, outcomes: {} }]));
 }
 
@@ -204,12 +206,8 @@ export function loadInterruptedLecture(): SavedLecture | undefined {
 
 /** Does nothing if no lecture has been started, or while a lesson loads and so has no place to resume at. */
 export function autosaveLecture(state: ViewState): void {
-  const { presenting } = state;
-  if (presenting === undefined || isLessonLoading(state)) return;
+  const { lecture } = state;
+  if (lecture === undefined || isLessonLoading(state)) return;
   const now = Date.now();
-  storeLecture(
-    presenting.lecture,
-    serializeLecture(state, presenting, now),
-    (text) => parseSavedLecture(text, now) === undefined,
-  );
+  storeLecture(lecture.id, serializeLecture(state, lecture, now), (text) => parseSavedLecture(text, now) === undefined);
 }

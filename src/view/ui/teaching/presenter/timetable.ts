@@ -10,14 +10,14 @@ import type { LectureView } from "./windowChannel.ts";
 
 /** A side run or an experiment takes its time from the lesson that it was opened from. */
 function selectTimedProgress(state: ViewState): LessonProgress | undefined {
-  return state.lesson?.within?.left ?? selectLessonProgress(state);
+  return state.scenario?.suspendedLesson?.progress ?? selectLessonProgress(state);
 }
 
 /** A user's lesson file may state its own minutes in a lecture. */
-function scheduleFromFile({ name, title, chapter }: LoadedScenario): readonly ScheduledLesson[] {
-  if (chapter?.facts.lecture === undefined) return [];
-  const { low, high } = chapter.facts.lecture;
-  return [{ name, title, number: chapter.facts.chapter, startMinute: low, endMinute: high }];
+function scheduleFromFile({ name, title, lesson }: LoadedScenario): readonly ScheduledLesson[] {
+  if (lesson?.facts.lecture === undefined) return [];
+  const { low, high } = lesson.facts.lecture;
+  return [{ name, title, number: lesson.facts.chapter, startMinute: low, endMinute: high }];
 }
 
 interface Timetable {
@@ -27,11 +27,11 @@ interface Timetable {
 
 /** Undefined if the open lesson is not part of a lecture. */
 function findTimetable(state: ViewState): Timetable | undefined {
-  const lesson = state.lesson?.within?.lesson ?? state.lesson;
-  if (lesson === undefined) return undefined;
+  const scenario = state.scenario?.suspendedLesson?.scenario ?? state.scenario;
+  if (scenario === undefined) return undefined;
   const lecture = findSuggestedLecture(state.followedLecture);
-  const lessons = lecture?.lessons.includes(lesson.name) ? scheduleLecture(lecture) : scheduleFromFile(lesson);
-  const current = lessons.find(({ name }) => name === lesson.name);
+  const lessons = lecture?.lessons.includes(scenario.name) ? scheduleLecture(lecture) : scheduleFromFile(scenario);
+  const current = lessons.find(({ name }) => name === scenario.name);
   return current && { lessons, current };
 }
 
@@ -40,18 +40,18 @@ function findTimetable(state: ViewState): Timetable | undefined {
  * first lesson that is presented, and again if the lecturer opens a lesson that comes before the first.
  */
 export function startLectureClocks(state: ViewState, realNow: number): Lecture | undefined {
-  const { presenting } = state;
-  const chapter = selectTimedProgress(state)?.chapter;
-  if (presenting === undefined || isLessonLoading(state) || presenting.chapter?.chapter === chapter) return presenting;
+  const { lecture } = state;
+  const lesson = selectTimedProgress(state)?.lesson;
+  if (lecture === undefined || isLessonLoading(state) || lecture.timedLesson?.lesson === lesson) return lecture;
   const minute = findTimetable(state)?.current.startMinute;
-  const startsTimetable = minute !== undefined && minute < (presenting.course?.minute ?? Number.POSITIVE_INFINITY);
-  const course = startsTimetable ? { began: realNow, minute } : presenting.course;
-  return { ...presenting, chapter: chapter && { chapter, began: realNow }, course };
+  const startsTimetable = minute !== undefined && minute < (lecture.timetableStart?.minute ?? Number.POSITIVE_INFINITY);
+  const timetableStart = startsTimetable ? { began: realNow, minute } : lecture.timetableStart;
+  return { ...lecture, timedLesson: lesson && { lesson, began: realNow }, timetableStart };
 }
 
 /** The minute at which the current scene should end, if the lesson takes `minutes`. */
-function endOfScene({ chapter, at, step }: LessonProgress, minutes: number): number {
-  return step === "over" ? minutes : (minutes * (at + 1)) / chapter.scenes.length;
+function endOfScene({ lesson, sceneIndex, step }: LessonProgress, minutes: number): number {
+  return step === "over" ? minutes : (minutes * (sceneIndex + 1)) / lesson.scenes.length;
 }
 
 /**
@@ -59,26 +59,34 @@ function endOfScene({ chapter, at, step }: LessonProgress, minutes: number): num
  */
 export function getLectureTiming(
   state: ViewState,
-  { began, chapter, course }: Lecture,
+  { began, timedLesson, timetableStart }: Lecture,
 ): Pick<LectureView, "began" | "plan"> {
   const progress = selectTimedProgress(state);
   if (progress === undefined) return { began, plan: null };
   const timetable = findTimetable(state);
-  if (course === undefined || timetable === undefined || timetable.current.startMinute < course.minute) {
-    const { minutes } = progress.chapter.facts;
+  if (
+    timetableStart === undefined ||
+    timetable === undefined ||
+    timetable.current.startMinute < timetableStart.minute
+  ) {
+    const { minutes } = progress.lesson.facts;
     return {
-      began: chapter?.began ?? began,
+      began: timedLesson?.began ?? began,
       plan: { scene: endOfScene(progress, minutes), whole: minutes, chapters: [] },
     };
   }
   const { lessons, current } = timetable;
   const chapters = lessons
-    .filter(({ startMinute }) => startMinute >= course.minute)
+    .filter(({ startMinute }) => startMinute >= timetableStart.minute)
     .map((lesson) => ({
       say: String(lesson.number ?? ""),
-      until: lesson.endMinute - course.minute,
+      until: lesson.endMinute - timetableStart.minute,
       isOpen: lesson === current,
     }));
-  const scene = current.startMinute - course.minute + endOfScene(progress, current.endMinute - current.startMinute);
-  return { began: course.began, plan: { scene, whole: Math.max(...chapters.map(({ until }) => until)), chapters } };
+  const scene =
+    current.startMinute - timetableStart.minute + endOfScene(progress, current.endMinute - current.startMinute);
+  return {
+    began: timetableStart.began,
+    plan: { scene, whole: Math.max(...chapters.map(({ until }) => until)), chapters },
+  };
 }

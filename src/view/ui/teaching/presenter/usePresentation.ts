@@ -74,11 +74,11 @@ export function useProjector(): void {
 }
 
 function hasPageShortcuts(state: ViewState): boolean {
-  return isScreenEnlarged(state) && state.presenting?.classSession?.showsCode !== true;
+  return isScreenEnlarged(state) && state.lecture?.classSession?.showsCode !== true;
 }
 
 function onOtherKey(services: AppServices, key: string): boolean {
-  const { lecture, isBlack = false, classSession } = services.store.getState().presenting ?? {};
+  const { id: lecture, isBlack = false, classSession } = services.store.getState().lecture ?? {};
   const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
   // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
   if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
@@ -98,9 +98,9 @@ function useKeys(): void {
   const services = useServices();
   useEffect(() => {
     const stopKeys = installPresenterKeys({
-      isBlack: () => services.store.getState().presenting?.isBlack === true,
+      isBlack: () => services.store.getState().lecture?.isBlack === true,
       onPress: (pressed) => handlePresenterInput(services, pressed),
-      hasSingleKeys: () => services.store.getState().singleKeys,
+      hasSingleKeys: () => services.store.getState().hasSingleKeyShortcuts,
       isRemoteOnly: () => hasPageShortcuts(services.store.getState()),
       onKey: (key) => onOtherKey(services, key),
     });
@@ -109,7 +109,7 @@ function useKeys(): void {
       stopKeys();
       stopScreen();
       // A puzzle may take over the presentation, which leaving full screen would end.
-      if (!services.store.getState().presents) void leaveFullscreen();
+      if (!services.store.getState().isPresenting) void leaveFullscreen();
     };
   }, [services]);
 }
@@ -117,7 +117,7 @@ function useKeys(): void {
 /** Sends every change to the lecturer's window, and executes the messages from there. */
 function useLecturerChannel(lecture: LectureView | undefined): void {
   const services = useServices();
-  const id = useView(({ presenting }) => presenting?.lecture);
+  const id = useView(({ lecture }) => lecture?.id);
   const line = useRef<WindowChannel<ProjectorMessage>>(undefined);
   const show = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
   const hear = useEffectEvent((request: LecturerWindowMessage) =>
@@ -145,13 +145,13 @@ function useLecturerChannel(lecture: LectureView | undefined): void {
 /** Saves the lecture as it changes, so that it resumes after a reload. */
 function useLectureAutosave(): void {
   const { store } = useServices();
-  const id = useView(({ presenting }) => presenting?.lecture);
+  const id = useView(({ lecture }) => lecture?.id);
   useEffect(() => {
     if (id === undefined) return undefined;
     setHistoryLectureId(id);
     autosaveLecture(store.getState());
     const stop = store.subscribe((now, before) => {
-      if (now.presenting !== before.presenting || now.course !== before.course) autosaveLecture(now);
+      if (now.lecture !== before.lecture || now.lessonProgress !== before.lessonProgress) autosaveLecture(now);
     });
     return () => {
       stop();
@@ -163,21 +163,21 @@ function useLectureAutosave(): void {
 /** Runs a presentation while mounted, and returns its view model. */
 export function usePresentation(): LectureView | undefined {
   const services = useServices();
-  const chapter = useView((state) => selectLessonProgress(state)?.chapter);
+  const lesson = useView((state) => selectLessonProgress(state)?.lesson);
   useProjector();
   useKeys();
   useEffect(keepScreenOn, []);
   useEffect(() => void notifyOnError(services, () => startPresenting(services)), [services]);
-  useEffect(() => (chapter === undefined ? undefined : syncLessonWithRun(services)), [services, chapter]);
+  useEffect(() => (lesson === undefined ? undefined : syncLessonWithRun(services)), [services, lesson]);
   const isFree = useView(isExploringLesson);
   useEffect(() => (isFree ? playOnFirstCommand(services) : undefined), [services, isFree]);
   const { store } = services;
-  const isBegun = useView(({ presenting }) => presenting !== undefined);
+  const isBegun = useView(({ lecture }) => lecture !== undefined);
   const isLoading = useView(isLessonLoading);
   // biome-ignore lint/correctness/useExhaustiveDependencies: its clock restarts with each chapter
   useEffect(
-    () => store.setState((state) => ({ presenting: startLectureClocks(state, Date.now()) })),
-    [store, chapter, isBegun, isLoading],
+    () => store.setState((state) => ({ lecture: startLectureClocks(state, Date.now()) })),
+    [store, lesson, isBegun, isLoading],
   );
   useLectureAutosave();
   useEffect(() => (isBegun ? hostClassSession(services) : undefined), [services, isBegun]);

@@ -90,7 +90,7 @@ const CONNECTION_MESSAGES: Readonly<Record<ClassSessionState["connection"], stri
 
 /** `revealed` is the number of answer options after the reveal, and 0 before it. */
 export function buildClassSessionView(state: ViewState, votes: Votes, revealed: number): ClassSessionView | null {
-  const classSession = state.presenting?.classSession;
+  const classSession = state.lecture?.classSession;
   if (classSession === undefined) return null;
   const { connection, addresses, isDoorOpen, showsCode } = classSession;
   const [address = ""] = addresses;

@@ -14,25 +14,25 @@ const SHARDED_MOVE_HINT = "Your move: click a machine or zone, partition the net
 const OVERLOAD_MOVE_HINT = "Your move: turn on one of the remedies below, or change a setting.";
 
 interface MovesProps {
-  readonly lesson: LoadedPuzzle;
+  readonly scenario: LoadedPuzzle;
   readonly moves: readonly PuzzleMove[];
   /** True at the end of the run, where no move can be made. */
   readonly isOver: boolean;
 }
 
-export function MoveList({ lesson, moves, isOver }: MovesProps) {
+export function MoveList({ scenario, moves, isOver }: MovesProps) {
   const services = useServices();
-  const presents = useView((state) => state.presents);
-  const hint = isOverloadPuzzle(lesson.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
+  const isPresenting = useView((state) => state.isPresenting);
+  const hint = isOverloadPuzzle(scenario.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
   const how = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
-  const { puzzle } = lesson;
+  const { puzzle } = scenario;
   const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
   if (numbers.length === 0) return null;
   return (
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
-        const free = number === moves.length + 1 && !presents ? how : `Move ${number} of ${puzzle.moves}`;
+        const free = number === moves.length + 1 && !isPresenting ? how : `Move ${number} of ${puzzle.moves}`;
         return (
           <li key={number} className="puzzle-move row target" data-made={move && ""}>
             <span className="puzzle-number rows centre fixed bold" aria-hidden="true">
@@ -47,7 +47,7 @@ export function MoveList({ lesson, moves, isOver }: MovesProps) {
                 name="Undo this move"
                 title="Undo this move"
                 Icon={Undo2}
-                onClick={() => void takeBackMove(services, lesson, number - 1)}
+                onClick={() => void takeBackMove(services, scenario, number - 1)}
               />
             ) : null}
           </li>

@@ -44,7 +44,7 @@ import { usePuzzleKeys } from "./usePuzzlePage.ts";
 import "./puzzle.css";
 
 interface AttemptProps {
-  readonly lesson: LoadedPuzzle;
+  readonly scenario: LoadedPuzzle;
   /** The index among the built-in puzzles, or -1 for a custom puzzle. */
   readonly place: number;
   readonly tried: PuzzleAttempt;
@@ -52,7 +52,7 @@ interface AttemptProps {
 }
 
 /** The time until the goal is judged, as a bar that runs out. */
-function TimeLeft({ lesson: { puzzle } }: AttemptProps) {
+function TimeLeft({ scenario: { puzzle } }: AttemptProps) {
   const whole = puzzle.until - puzzle.from;
   const left = useView(({ virtualNow }) => Math.min(whole, Math.max(0, puzzle.until - virtualNow)));
   return (
@@ -65,15 +65,15 @@ function TimeLeft({ lesson: { puzzle } }: AttemptProps) {
   );
 }
 
-function PuzzleHeader({ lesson, place, stage }: AttemptProps) {
+function PuzzleHeader({ scenario, place, stage }: AttemptProps) {
   const services = useServices();
-  const presents = useView((state) => state.presents);
+  const isPresenting = useView((state) => state.isPresenting);
   const name = place < 0 ? "Puzzle" : `Puzzle ${place + 1} of ${puzzleNames.length}`;
-  const leave = presents ? "End the presentation" : "Leave the puzzle";
+  const leave = isPresenting ? "End the presentation" : "Leave the puzzle";
   return (
     <>
       <p className="grow narrow strong quiet one-line">
-        {stage === "solved" || stage === "missed" ? lesson.title : name}
+        {stage === "solved" || stage === "missed" ? scenario.title : name}
       </p>
       <PresentButton />
       {isEmbedded() ? null : (
@@ -81,7 +81,7 @@ function PuzzleHeader({ lesson, place, stage }: AttemptProps) {
           name={leave}
           title={leave}
           Icon={X}
-          onClick={() => void (presents ? stopPresenting : leaveLessons)(services)}
+          onClick={() => void (isPresenting ? stopPresenting : leaveLessons)(services)}
         />
       )}
     </>
@@ -89,7 +89,7 @@ function PuzzleHeader({ lesson, place, stage }: AttemptProps) {
 }
 
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
-function TaskOrOutcome({ lesson: { puzzle }, tried, stage }: AttemptProps) {
+function TaskOrOutcome({ scenario: { puzzle }, tried, stage }: AttemptProps) {
   const ending = useView((state) => (stage === "missed" ? explainPuzzleFailure(puzzle, tried, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${formatMoveCount(puzzle.friend)}.`;
   const [title, more] =
@@ -110,7 +110,7 @@ function TaskOrOutcome({ lesson: { puzzle }, tried, stage }: AttemptProps) {
 }
 
 /** The last move, the moves that are left, and whether the run continues, for screen readers. */
-function MoveAnnouncement({ lesson: { puzzle }, tried: { moves }, stage }: AttemptProps) {
+function MoveAnnouncement({ scenario: { puzzle }, tried: { moves }, stage }: AttemptProps) {
   const { store } = useServices();
   const [last, left] = [moves.at(-1), puzzle.moves - moves.length];
   const made = last === undefined ? "" : `${describePuzzleMove(last, puzzle, store.getState())}. `;
@@ -125,14 +125,14 @@ function MoveAnnouncement({ lesson: { puzzle }, tried: { moves }, stage }: Attem
 /** Returns the label and handler of the main button. */
 function getPrimaryAction(
   services: AppServices,
-  { lesson, place, stage }: AttemptProps,
+  { scenario, place, stage }: AttemptProps,
 ): readonly [say: string, go: () => unknown] {
   const { session, store } = services;
   if (stage === "waiting") return ["Let it run", () => session.play()];
   if (stage === "running" || stage === "judged")
-    return ["Skip to the end", () => seekTo(services, lesson.puzzle.until)];
-  if (stage === "missed") return ["Try again", () => startLesson(services, lesson)];
-  if (place < 0 || isEmbedded()) return ["Find another way", () => startLesson(services, lesson)];
+    return ["Skip to the end", () => seekTo(services, scenario.puzzle.until)];
+  if (stage === "missed") return ["Try again", () => startLesson(services, scenario)];
+  if (place < 0 || isEmbedded()) return ["Find another way", () => startLesson(services, scenario)];
   const next = loadBuiltInPuzzle(puzzleNames[place + 1] ?? "");
   if (next === undefined) return ["All puzzles", () => store.getState().openDialog({ kind: "lessons" })];
   return ["Next puzzle", () => startLesson(services, next)];
@@ -146,29 +146,29 @@ interface PuzzleControlsProps extends AttemptProps {
 
 function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
   const services = useServices();
-  const { lesson, place, tried, stage } = played;
-  const { openDialog, setPanel, showPicture } = services.store.getState();
+  const { scenario, place, tried, stage } = played;
+  const { openDialog, openPanel, openView } = services.store.getState();
   const isCluster = useView(({ sharded }) => sharded === undefined);
   const [say, go] = getPrimaryAction(services, played);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const goOn = () => {
     // On a phone, the side panel hides the goal.
-    if (isPhone) services.store.setState({ sheetOpen: false });
+    if (isPhone) services.store.setState({ isPanelOpen: false });
     void notifyOnError(services, go);
   };
   usePuzzleKeys(goOn);
   // The embedded app has no panels.
   const canMove = stage === "waiting" && !isEmbedded();
-  const isOverload = isOverloadPuzzle(lesson.puzzle);
-  const showsLoad = useView(({ picture }) => picture === "load");
-  const allHints = lesson.puzzle.hints.length;
+  const isOverload = isOverloadPuzzle(scenario.puzzle);
+  const showsLoad = useView(({ view }) => view === "load");
+  const allHints = scenario.puzzle.hints.length;
   const hasOtherHint = allHints > Math.min(hints, 1);
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
     [hints === 0 ? "Hint" : `Hint ${(hints % allHints) + 1}`, hasOtherHint && stage !== "solved", onHint],
-    ["Show queues", isOverload && !showsLoad, () => showPicture("load")],
+    ["Show queues", isOverload && !showsLoad, () => openView("load")],
     ["Partition…", canMove && !isOverload, () => openDialog({ kind: "partition" })],
-    ["Settings", canMove && isCluster, () => setPanel("settings")],
-    ["Find another way", stage === "solved" && place >= 0 && !isEmbedded(), () => startLesson(services, lesson)],
+    ["Settings", canMove && isCluster, () => openPanel("settings")],
+    ["Find another way", stage === "solved" && place >= 0 && !isEmbedded(), () => startLesson(services, scenario)],
   ];
   // Do not highlight the button until there is a move to try.
   const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
@@ -207,23 +207,23 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
-function FriendLink({ lesson, tried: { moves } }: AttemptProps) {
-  const address = useMemo(() => getPageUrl() + buildPuzzleLink(lesson, moves.length), [lesson, moves.length]);
+function FriendLink({ scenario, tried: { moves } }: AttemptProps) {
+  const address = useMemo(() => getPageUrl() + buildPuzzleLink(scenario, moves.length), [scenario, moves.length]);
   const note = `The link opens the unsolved puzzle and shows that you needed ${formatMoveCount(moves.length)}.`;
   return <LinkField address={address} label="Link for a friend" note={note} isMain={false} />;
 }
 
-function OpenPuzzle({ lesson }: Pick<AttemptProps, "lesson">) {
+function OpenPuzzle({ scenario }: Pick<AttemptProps, "scenario">) {
   const services = useServices();
-  const { name, puzzle } = lesson;
+  const { name, puzzle } = scenario;
   const [tried, setTried] = useState<PuzzleAttempt>({ moves: [] });
   const [hints, setHints] = useState(0);
-  const place = useMemo(() => (isBuiltInPuzzle(lesson) ? puzzleNames.indexOf(lesson.name) : -1), [lesson]);
+  const place = useMemo(() => (isBuiltInPuzzle(scenario) ? puzzleNames.indexOf(scenario.name) : -1), [scenario]);
   const stage = useView((state) => getPuzzleStage(puzzle, tried, state));
-  const presents = useView((state) => state.presents);
+  const isPresenting = useView((state) => state.isPresenting);
   const { length: moves } = tried.moves;
   const isOver = stage === "solved" || stage === "missed";
-  useEffect(() => watchPuzzleAttempts(services, lesson, setTried), [services, lesson]);
+  useEffect(() => watchPuzzleAttempts(services, scenario, setTried), [services, scenario]);
   useEffect(() => {
     if (stage === "solved" && place >= 0) saveSolvedPuzzle(name, moves);
   }, [stage, place, name, moves]);
@@ -231,17 +231,17 @@ function OpenPuzzle({ lesson }: Pick<AttemptProps, "lesson">) {
   useEffect(() => {
     if (!isEmbedded() && document.activeElement?.closest("[role=dialog]") === null) focusNarration();
   }, []);
-  const played = { lesson, place, tried, stage };
+  const played = { scenario, place, tried, stage };
   const told = (
     <>
       <TaskOrOutcome {...played} />
       <GoalMetrics puzzle={puzzle} outcome={tried.outcome} />
       {isOver ? null : <TimeLeft {...played} />}
-      <MoveList lesson={lesson} moves={tried.moves} isOver={isOver} />
+      <MoveList scenario={scenario} moves={tried.moves} isOver={isOver} />
       {stage === "solved" ? null : (
         <Hint hint={hints === 0 ? undefined : puzzle.hints[(hints - 1) % puzzle.hints.length]} />
       )}
-      {stage === "solved" && !presents ? <FriendLink {...played} /> : null}
+      {stage === "solved" && !isPresenting ? <FriendLink {...played} /> : null}
       <MoveAnnouncement {...played} />
     </>
   );
@@ -254,23 +254,23 @@ function OpenPuzzle({ lesson }: Pick<AttemptProps, "lesson">) {
 }
 
 export default function PuzzlePanel() {
-  const lesson = useView((state) => state.lesson);
-  const presents = useView((state) => state.presents);
+  const scenario = useView((state) => state.scenario);
+  const isPresenting = useView((state) => state.isPresenting);
   useLessonLayout();
   const { store } = useServices();
-  const puzzle = lesson?.puzzle;
+  const puzzle = scenario?.puzzle;
   useEffect(() => {
-    const { picture, showPicture } = store.getState();
+    const { view, openView } = store.getState();
     if (puzzle === undefined) return;
     if (isOverloadPuzzle(puzzle)) store.setState(withViews(["load"]));
-    else if (picture === "load") showPicture("stage");
+    else if (view === "load") openView("stage");
   }, [store, puzzle]);
   useRootAttribute("puzzle", "");
-  if (!isLoadedPuzzle(lesson)) return null;
+  if (!isLoadedPuzzle(scenario)) return null;
   return (
     <>
-      {presents ? <ProjectorMode /> : null}
-      <OpenPuzzle key={`${lesson.name} ${lesson.title}`} lesson={lesson} />
+      {isPresenting ? <ProjectorMode /> : null}
+      <OpenPuzzle key={`${scenario.name} ${scenario.title}`} scenario={scenario} />
     </>
   );
 }

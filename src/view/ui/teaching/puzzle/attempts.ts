@@ -43,7 +43,7 @@ export function watchPuzzleAttempts(
   const { session, store } = services;
   let judged: { readonly digest: string; readonly judging: AbortController } | undefined;
   let isOver = false;
-  const isOpen = () => !isOver && store.getState().lesson?.puzzle === puzzle;
+  const isOpen = () => !isOver && store.getState().scenario?.puzzle === puzzle;
   const look = async () => {
     if (!isOpen()) return;
     // Set the limit every time, because a newly opened run has none, even after undo.
@@ -68,7 +68,7 @@ export function watchPuzzleAttempts(
   const stop = store.subscribe((now, before) => {
     if (mayDiffer(now, before)) void notifyOnError(services, look);
     // Release the limit, which may have been set on a run that opened just as the user left the puzzle.
-    if (now.lesson?.puzzle === undefined && before.lesson?.puzzle !== undefined) void session.hold(undefined);
+    if (now.scenario?.puzzle === undefined && before.scenario?.puzzle !== undefined) void session.hold(undefined);
   });
   return () => {
     isOver = true;
@@ -78,11 +78,14 @@ export function watchPuzzleAttempts(
 }
 
 /** Removes the move at index `place` and all later moves, and rewinds to the time of that move. */
-export async function takeBackMove(services: AppServices, lesson: LoadedPuzzle, place: number): Promise<void> {
+export async function takeBackMove(services: AppServices, scenario: LoadedPuzzle, place: number): Promise<void> {
   await notifyOnError(services, async () => {
     const { inputs } = await services.session.inputs();
     const move = movesIn(inputs)[place];
     if (move === undefined) return;
-    await startLesson(services, lesson, { inputs: withoutMoves(inputs, movesIn(inputs).slice(place)), at: move[0].at });
+    await startLesson(services, scenario, {
+      inputs: withoutMoves(inputs, movesIn(inputs).slice(place)),
+      at: move[0].at,
+    });
   });
 }

@@ -145,7 +145,8 @@ export function explainPuzzleFailure(
   state: ViewState,
 ): string {
   if (outcome === undefined) return `Your attempt could not be checked: ${failure}`;
-  if (moves.length === 0 && state.lesson?.inputs.commands.length === 0) return "Nothing changes until you make a move.";
+  if (moves.length === 0 && state.scenario?.inputs.commands.length === 0)
+    return "Nothing changes until you make a move.";
   if (outcome.foul === undefined && outcome.lateBy !== undefined)
     return `Right, but too slow. The cluster recovers, but needs about ${formatDuration(outcome.lateBy)} more to reach the goal.`;
   const causes = puzzle.goal.map((requirement, place) => {

@@ -27,10 +27,10 @@ export function loadBuiltInPuzzle(name: string, seed?: number): LoadedPuzzle | u
 }
 
 /** Adds the sender's move count from the URL, unless that count is impossible. */
-export function withFriendScore(lesson: LoadedPuzzle, said: string | null): LoadedPuzzle {
+export function withFriendScore(scenario: LoadedPuzzle, said: string | null): LoadedPuzzle {
   const friend = Number(said);
-  const isPossible = Number.isInteger(friend) && friend >= 1 && friend <= lesson.puzzle.moves;
-  return isPossible ? { ...lesson, puzzle: { ...lesson.puzzle, friend } } : lesson;
+  const isPossible = Number.isInteger(friend) && friend >= 1 && friend <= scenario.puzzle.moves;
+  return isPossible ? { ...scenario, puzzle: { ...scenario.puzzle, friend } } : scenario;
 }
 
 /** The puzzle of a link or a saved run; undefined if it has none. */
@@ -60,10 +60,10 @@ function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): str
 }
 
 /** Returns the query or fragment that opens the puzzle unsolved, with the sender's move count if given. */
-export function buildPuzzleLink(lesson: LoadedPuzzle, moves?: number): string {
+export function buildPuzzleLink(scenario: LoadedPuzzle, moves?: number): string {
   // The link format does not allow a move count of zero.
   const friend = moves === 0 ? undefined : moves;
-  if (isBuiltInPuzzle(lesson))
-    return `?scenario=${lesson.name}${friend === undefined ? "" : `&${SOLVED_PARAM}=${friend}`}`;
-  return `#${linkFragment({ ...toInitialRunContent(lesson), puzzle: { ...lesson.puzzle, friend } })}`;
+  if (isBuiltInPuzzle(scenario))
+    return `?scenario=${scenario.name}${friend === undefined ? "" : `&${SOLVED_PARAM}=${friend}`}`;
+  return `#${linkFragment({ ...toInitialRunContent(scenario), puzzle: { ...scenario.puzzle, friend } })}`;
 }

@@ -13,11 +13,11 @@ export function usePuzzleKeys(onAdvance: () => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { target, defaultPrevented, repeat } = event;
-      const { dialog, presents } = store.getState();
+      const { dialog, isPresenting } = store.getState();
       const key = toShortcutKey(event);
       if (defaultPrevented || repeat || dialog !== undefined || isKeyHandledByTarget(target, key, false)) return;
       const isFree = !(target instanceof Element) || target.closest(PRESSED_BY_ENTER) === null;
-      if (!(key === "Enter" ? isFree : key === "PageDown" && presents)) return;
+      if (!(key === "Enter" ? isFree : key === "PageDown" && isPresenting)) return;
       event.preventDefault();
       press();
     };

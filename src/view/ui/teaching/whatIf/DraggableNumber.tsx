@@ -33,17 +33,17 @@ interface DraggableNumberProps {
 
 export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
   const services = useServices();
-  const number = useView(({ dragging }) => dragging?.drag.numbers[at]);
-  const place = useView(({ dragging }) => dragging?.chosen[at] ?? 0);
+  const number = useView(({ whatIf }) => whatIf?.question.numbers[at]);
+  const place = useView(({ whatIf }) => whatIf?.chosen[at] ?? 0);
   const isMarked = useView(
-    ({ dragging, presents }) => dragging?.marked === at && dragging.chosen.length > 1 && (presents || at > 0),
+    ({ whatIf, isPresenting }) => whatIf?.marked === at && whatIf.chosen.length > 1 && (isPresenting || at > 0),
   );
   const grip = useRef<DragState>(undefined);
   const slider = useRef<HTMLInputElement>(null);
   if (number === undefined) return null;
   const last = number.values.length - 1;
   const moveTo = (to: number, goesOn = false) =>
-    updateWhatIf(services, (dragging) => setWhatIfValue(dragging, at, to, goesOn));
+    updateWhatIf(services, (whatIf) => setWhatIfValue(whatIf, at, to, goesOn));
   const press = ({ currentTarget, pointerId, clientX, button }: PointerEvent<HTMLElement>) => {
     if (button !== 0) return;
     const { left, width, height } = currentTarget.getBoundingClientRect();

@@ -21,7 +21,7 @@ interface StoryWhatIfProps {
 export default function StoryWhatIf({ cause, question }: StoryWhatIfProps) {
   const services = useServices();
   const lost = useRealRunView((state) => (state.preview === undefined ? countLostWrites(state).total : undefined));
-  const isOffered = useView(({ dragging }) => dragging !== undefined);
+  const isOffered = useView(({ whatIf }) => whatIf !== undefined);
   // Renew the offer after each loss, because the previews end there. Never base an offer on a preview's own state.
   useEffect(() => {
     const offer = lost === undefined ? undefined : createQuorumWhatIf(services.store.getState(), cause);

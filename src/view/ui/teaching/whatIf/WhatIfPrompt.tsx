@@ -11,11 +11,11 @@ import { DraggableNumber } from "./DraggableNumber.tsx";
 function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const services = useServices();
   const isMoved = useView((state) => selectActiveWhatIf(state) !== undefined);
-  const presents = useView((state) => state.presents);
-  const isSuggested = useView(({ dragging }) => dragging?.suggested !== undefined);
+  const isPresenting = useView((state) => state.isPresenting);
+  const isSuggested = useView(({ whatIf }) => whatIf?.suggested !== undefined);
   const toggle = (): void => updateWhatIf(services, isMoved ? resetWhatIf : answerWhatIf);
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
-  const hint = presents ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
+  const hint = isPresenting ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (
     <p className="what-if-below small quiet">
       {isMoved || isSuggested ? (
@@ -43,20 +43,20 @@ function QuestionPieces({ pieces }: { readonly pieces: readonly (string | number
 }
 
 export function WhatIfPrompt() {
-  const drag = useView(({ dragging }) => dragging?.drag);
+  const question = useView(({ whatIf }) => whatIf?.question);
   // Tests and benchmarks wait for this attribute, which changes when a preview is shown.
   useRootAttribute(
     "preview",
     useView(({ preview }) => preview),
   );
-  useRootAttribute("whatIf", drag === undefined ? undefined : "");
-  if (drag === undefined) return null;
+  useRootAttribute("whatIf", question === undefined ? undefined : "");
+  if (question === undefined) return null;
   return (
     <div className="what-if">
       <p className="what-if-question strong">
-        <QuestionPieces pieces={splitWhatIfQuestion(drag)} />
+        <QuestionPieces pieces={splitWhatIfQuestion(question)} />
       </p>
-      <Hint isSeveral={drag.numbers.length > 1} />
+      <Hint isSeveral={question.numbers.length > 1} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { useEqualView } from "../../shared/hooks/appContext.ts";
 export function useRealRunView<T>(selector: (state: ViewState) => T): T {
   const cached = useRef<{ readonly told: T }>(undefined);
   return useEqualView((state) => {
-    const isPreviewing = state.preview !== undefined || state.dragging?.before !== undefined;
+    const isPreviewing = state.preview !== undefined || state.whatIf?.before !== undefined;
     if (!isPreviewing || cached.current === undefined) cached.current = { told: selector(state) };
     return cached.current.told;
   });

@@ -34,7 +34,7 @@ function isQuestionOpen(state: ViewState): boolean {
 function canChangeRun(state: ViewState): boolean {
   return (
     selectLessonProgress(state) === undefined &&
-    state.opensLesson === undefined &&
+    state.loadingScenario === undefined &&
     state.preview === undefined &&
     !isPuzzleOpen(state)
   );

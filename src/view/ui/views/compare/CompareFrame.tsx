@@ -9,7 +9,7 @@ interface CompareFrameProps {
 }
 
 export function CompareFrame({ description, children }: CompareFrameProps): ReactNode {
-  const isPresented = useView(({ presents }) => presents);
+  const isPresented = useView(({ isPresenting }) => isPresenting);
   const closeView = useView((state) => state.closeView);
   const region = useRef<HTMLElement>(null);
   useEffect(() => region.current?.focus({ preventScroll: true }), []);

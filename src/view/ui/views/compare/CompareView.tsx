@@ -268,7 +268,7 @@ function Comparison(): ReactNode {
   const order = useComparisonRequest(open, chosen);
   const { state, cancel, again } = useRunComparison(order);
   const found = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
-  const [isForClass, setForClass] = useState(useView(({ presents }) => presents));
+  const [isForClass, setForClass] = useState(useView(({ isPresenting }) => isPresenting));
   const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
   const choose = (next: CompareChoices) => {
     again();

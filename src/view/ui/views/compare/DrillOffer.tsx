@@ -9,7 +9,7 @@ import { includesFault } from "./ownFaults.ts";
 export function DrillOffer({ order }: { readonly order: ComparisonRequest }): ReactNode {
   const { name, isAllowed, perform } = useAction("view-drill");
   // A presentation cannot show the drill.
-  const isPresenting = useView(({ presents }) => presents);
+  const isPresenting = useView(({ isPresenting }) => isPresenting);
   if (includesFault(order) || !isAllowed || isPresenting) return null;
   return (
     <div className="row gap-3 wrap pad-y-3">

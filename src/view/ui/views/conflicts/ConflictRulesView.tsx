@@ -104,7 +104,7 @@ function ChooseRulePrompt({ isCut, hasEnded }: { readonly isCut: boolean; readon
     return (
       <p className="pad-y-1 large quiet">
         {hasEnded ? "The partition has healed. Choose a conflict rule" : "Choose a conflict rule"}, or{" "}
-        <LinkButton onPress={() => services.store.getState().showPicture("stage")}>continue</LinkButton>.
+        <LinkButton onPress={() => services.store.getState().openView("stage")}>continue</LinkButton>.
       </p>
     );
   return (
@@ -199,7 +199,7 @@ export default function ConflictRulesView() {
   const isCut = useView(({ cuts }) => cuts.length > 0);
   const endedAt = useView((state) => state.conflict?.at);
   const { store } = services;
-  useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
+  useEffect(() => store.setState({ seenConflictAt: endedAt }), [store, endedAt]);
   const asked = conflicts?.queryLabel;
   useDigitKeys((digit) => {
     const rule = CONFLICT_RULE_ORDER[digit - 1];

@@ -11,21 +11,21 @@ import "./drillRun.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();
-  const lesson = useView((state) => state.lesson);
+  const scenario = useView((state) => state.scenario);
   const result = useView(selectDrillResult);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed cell is gone. On a heading, unlike on a button, Space still pauses the run.
   useEffect(() => heading.current?.focus(), []);
-  if (lesson?.drillResult === undefined) return null;
+  if (scenario?.drillResult === undefined) return null;
   return (
     <section className="drill-run line-below" aria-label="Run from the failover drill">
       <h2 ref={heading} className="strong" tabIndex={-1}>
-        {lesson.title}
+        {scenario.title}
       </h2>
       {isLarge || result === undefined ? (
         <p className="drill-run-text small quiet">
-          {isLarge ? lesson.about : null}{" "}
+          {isLarge ? scenario.about : null}{" "}
           <span className="strong ink">
             {result?.summary ?? "The drill’s figures apply only to the run as it was opened."}
           </span>{" "}
@@ -34,7 +34,7 @@ export default function DrillRunCard(): ReactNode {
       ) : (
         <details className="drill-run-text small quiet">
           <summary className="strong ink">Result: {result.headline}</summary>
-          {result.cause ?? lesson.about} {result.summary === result.headline ? null : result.summary}
+          {result.cause ?? scenario.about} {result.summary === result.headline ? null : result.summary}
         </details>
       )}
       <Button onClick={() => void showDrill(services)}>

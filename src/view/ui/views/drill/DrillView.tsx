@@ -19,7 +19,7 @@ function openLink(services: AppServices, fragment: string): void {
   if (read.ok) getDrillSession(services).openLinked(read.value);
   else {
     services.store.getState().closeView();
-    services.store.getState().notifyToStay(read.problem);
+    services.store.getState().notifyUntilDismissed(read.problem);
   }
   services.store.setState({ drillLink: undefined });
 }
@@ -28,8 +28,8 @@ function openLink(services: AppServices, fragment: string): void {
 function useStageSetup(services: AppServices): ClusterSetup | undefined {
   const [setup, setSetup] = useState<ClusterSetup>();
   useEffect(() => {
-    const { drillLink, lesson } = services.store.getState();
-    if (drillLink !== undefined || lesson?.drillResult !== undefined) return;
+    const { drillLink, scenario } = services.store.getState();
+    if (drillLink !== undefined || scenario?.drillResult !== undefined) return;
     // If the stage's settings cannot be used, the form starts from the default cluster.
     const hasTable = getDrillSession(services).store.getState().table !== undefined;
     void notifyOnError(services, () => readOpenSetup(services)).then((read) =>
@@ -48,7 +48,7 @@ export default function DrillView(): ReactNode {
   useHiddenRun(services);
   useEffect(() => {
     // Closing a presented view can lead here, and a presentation has no room for the table.
-    if (services.store.getState().presents) stopPresenting(services);
+    if (services.store.getState().isPresenting) stopPresenting(services);
   }, [services]);
   useEffect(() => {
     drill.resume();

@@ -49,10 +49,10 @@ async function openOnStage(services: AppServices, text: string, id: string, dril
   if (drill.watchedId === id) return;
   drill.watchedId = id;
   stopAtWrongAnswers(services);
-  const lesson = { ...run, drillResult };
-  await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
+  const scenario = { ...run, drillResult };
+  await replaceRun(services, { inputs: run.inputs, at: run.at, scenario, view: "stage" }, "");
   const state = store.getState();
-  if (state.lesson === lesson) {
+  if (state.scenario === scenario) {
     // The run's card already says what was opened and how to return.
     store.setState({ notice: undefined, selection: undefined, shard: undefined, runBeforeDrill: findOwnRun(state) });
   } else if (drill.watchedId === id) drill.watchedId = undefined;
@@ -70,7 +70,7 @@ async function openOrDownload(
   download(name, new Blob([text], { type: "application/json" }));
   services.store
     .getState()
-    .notifyToStay(
+    .notifyUntilDismissed(
       `This cluster is too large for the stage, so its run was downloaded. Run it with: npx --no-install replicascope sim ${name}`,
     );
 }

@@ -9,7 +9,7 @@ import type { SearchQuery } from "../../../store/uiState.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import type { AppServices } from "../../shared/hooks/appContext.ts";
 
-type PanelState = Pick<ViewState, "panel" | "sheetOpen" | "search" | "query">;
+type PanelState = Pick<ViewState, "panel" | "isPanelOpen" | "search" | "query">;
 
 /** A query whose best match is the wrong item: the replica's own copy, or else the item that the replica lacks. */
 async function createQuery({ session }: AppServices, { itemId: id, replicaId }: WrongAnswer): Promise<SearchQuery> {
@@ -26,7 +26,7 @@ async function previewWrongAnswer(services: AppServices, wrong: WrongAnswer): Pr
   if (wrong.isOmitted) {
     // The overview shows the omission, and a panel there would cover the button that continues the run.
     store.getState().showShard(undefined);
-    store.setState({ sheetOpen: false });
+    store.setState({ isPanelOpen: false });
     return;
   }
   if (store.getState().sharded !== undefined) {
@@ -54,18 +54,18 @@ export function stopAtWrongAnswers(services: AppServices): void {
   /** The side panel as the user had it, which returns with the user's own run. */
   let ownPanel: PanelState | undefined;
   store.subscribe((now, before) => {
-    if (ownPanel !== undefined && now.lesson?.drillResult === undefined) {
+    if (ownPanel !== undefined && now.scenario?.drillResult === undefined) {
       const restored = ownPanel;
       ownPanel = undefined;
       store.setState({ ...restored, comparison: undefined });
     }
     const wrong = selectDrillResult(now)?.wrongAnswer;
-    if (wrong === undefined || now.picture === "drill") return;
+    if (wrong === undefined || now.view === "drill") return;
     // Unlike `session.hold`, going back a frame does not keep the user from seeking to a later time.
     if (hasPlayedPast(wrong, now, before)) void seekTo(services, wrong.at);
     if (selectShownWrongAnswer(now) === undefined || selectShownWrongAnswer(before) === wrong) return;
-    const { panel, sheetOpen, search, query } = now;
-    ownPanel ??= { panel, sheetOpen, search, query };
+    const { panel, isPanelOpen, search, query } = now;
+    ownPanel ??= { panel, isPanelOpen, search, query };
     void notifyOnError(services, () => previewWrongAnswer(services, wrong));
   });
 }

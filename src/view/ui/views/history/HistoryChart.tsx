@@ -114,8 +114,8 @@ export function HistoryChart(props: HistoryChartProps) {
   const { history, layout, steps } = props;
   const all = useView(useShallow(({ clients }) => clients.map(({ clientId }) => clientId)));
   const highlighted = useView((state) => {
-    const lesson = selectLessonProgress(state);
-    return lesson && getHighlightedMember(lesson);
+    const scenario = selectLessonProgress(state);
+    return scenario && getHighlightedMember(scenario);
   });
   const clients = all.filter(
     (id) => all.length <= MAX_IDLE_ROWS || history.operations.some(({ client }) => client === id),

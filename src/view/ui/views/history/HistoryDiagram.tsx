@@ -74,8 +74,8 @@ export default function HistoryDiagram() {
   const unavailable = useUnsupportedReason("history");
   const dataset = useView(({ config }) => JSON.stringify(config?.workload.dataset));
   const sceneItem = useView((state) => {
-    const lesson = selectLessonProgress(state);
-    const scene = lesson && getCurrentScene(lesson);
+    const scenario = selectLessonProgress(state);
+    const scene = scenario && getCurrentScene(scenario);
     return scene?.picture === "history" ? scene.item : undefined;
   });
   if (unavailable !== undefined) return <Message text={unavailable} />;

@@ -25,9 +25,9 @@ interface Attempt {
 
 /** The phase of a lesson's question about linearizability, if the current scene has one. */
 function selectVerdictQuestion(state: ViewState): "open" | "answered" | undefined {
-  const lesson = selectLessonProgress(state);
-  if (lesson === undefined || getSceneQuestion(lesson)?.measure.of !== "linearizable") return undefined;
-  return lesson.step === "answered" || lesson.step === "over" ? "answered" : "open";
+  const scenario = selectLessonProgress(state);
+  if (scenario === undefined || getSceneQuestion(scenario)?.measure.of !== "linearizable") return undefined;
+  return scenario.step === "answered" || scenario.step === "over" ? "answered" : "open";
 }
 
 export function HistoryExercise({ history }: { readonly history: ItemHistory }) {

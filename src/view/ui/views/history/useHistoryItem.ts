@@ -15,9 +15,9 @@ const POLL_INTERVAL_MS = 1_000;
 
 /** The item of the current scene, or else of the next scene with a history, or else of the last one. */
 function selectLessonItem(state: ViewState): string | undefined {
-  const lesson = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  const items = lesson?.chapter.scenes.map(({ picture, item }) => (picture === "history" ? item : undefined)) ?? [];
-  return items.slice(lesson?.at).find(Boolean) ?? items.findLast(Boolean);
+  const scenario = selectLessonProgress(state) ?? state.scenario?.suspendedLesson?.progress;
+  const items = scenario?.lesson.scenes.map(({ picture, item }) => (picture === "history" ? item : undefined)) ?? [];
+  return items.slice(scenario?.sceneIndex).find(Boolean) ?? items.findLast(Boolean);
 }
 
 const selectChosenItem = (state: ViewState): string | undefined => state.chosenItem ?? selectLessonItem(state);

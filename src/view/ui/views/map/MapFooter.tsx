@@ -31,11 +31,11 @@ function describeAccuracy(
 const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
 
 function Legend({ scene }: { readonly scene: MapScene }) {
-  const showsMarks = useView((state) => state.showsMarks);
+  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const replicas = scene.model.holdings?.replicas ?? [];
   const used = STATES_WITH_ICONS.filter(
     (holding) =>
-      (showsMarks || PERSISTENT_STATES.includes(holding)) &&
+      (showsProtocolMarks || PERSISTENT_STATES.includes(holding)) &&
       replicas.some(({ replicaId }) => scene.model.countOf(replicaId, holding) > 0),
   );
   // If there are only normal items, no legend is needed.
@@ -79,7 +79,7 @@ export function ArrangementProgress({ scene }: { readonly scene: MapScene }) {
 export function MapFooter({ scene }: { readonly scene: MapScene }) {
   useStore(scene.store, (state) => state.version);
   const arrangement = useStore(scene.store, (state) => state.arrangement);
-  const showsMarks = useView((state) => state.showsMarks);
+  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
   const { model } = scene;
   return (
     <div className="map-foot quiet" data-over="">
@@ -88,7 +88,7 @@ export function MapFooter({ scene }: { readonly scene: MapScene }) {
       <SpacesNote scene={scene} />
       <ArrangementProgress scene={scene} />
       <p>
-        {showsMarks && model.dimension > 2 && !model.isOfColours
+        {showsProtocolMarks && model.dimension > 2 && !model.isOfColours
           ? `An embedding has ${formatCount(model.dimension)} dimensions. The map shows two. `
           : ""}
         {describeAccuracy(model, arrangement).replace(" %", "\u00a0%")}

@@ -9,7 +9,7 @@ import type { MapStore } from "./mapStore.ts";
 export type MapPainter = (model: MapModel) => boolean;
 
 /** The parts of the page's state that the maps draw. */
-const OBSERVED_STATE_KEYS = ["pointedItem", "mapMark", "query", "comparison", "course"] as const;
+const OBSERVED_STATE_KEYS = ["pointedItem", "mapMark", "query", "comparison", "lessonProgress"] as const;
 
 export class MapScene {
   readonly services: AppServices;

@@ -53,9 +53,9 @@ export async function askForPairedSearch(
 /** In a lesson, the queries come from its script. */
 export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch | undefined> {
   const { store } = useServices();
-  const lesson = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.lesson));
-  const query = useView((state) => (lesson === undefined ? state.query : undefined));
-  const scripted = useMemo(() => listScriptedSearches({ lesson }), [lesson]);
+  const scenario = useView((state) => (selectLessonProgress(state) === undefined ? undefined : state.scenario));
+  const query = useView((state) => (scenario === undefined ? state.query : undefined));
+  const scripted = useMemo(() => listScriptedSearches({ scenario }), [scenario]);
   const offered = useMemo(() => (query ? [query] : scripted.map(searchCommandToQuery)), [query, scripted]);
   const k = useView(({ searchK, config }) => scripted[0]?.k ?? searchK ?? config?.workload.k ?? 1);
   const ask = useCallback(
@@ -65,7 +65,7 @@ export function usePairedSearch(pair: ReplicaPair): RunQueryResult<ShownSearch |
   const result = useRunQuery(ask, { intervalMs: POLL_INTERVAL_MS, keepsPrevious: true });
   // The Search panel and the lesson's sandbox go on with the same query, unless that would give away an answer.
   const isRevealed = useView((state) => countVisibleSearches(state) > 0);
-  const chosen = lesson && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);
+  const chosen = scenario && (isRevealed ? result.answer?.chosenQuery : EMPTY_QUERY);
   useEffect(() => {
     if (chosen !== undefined) setQuery({ store }, chosen);
   }, [store, chosen]);

@@ -6,7 +6,7 @@ export function showsModulo(progress: LessonProgress | undefined): boolean {
   const scene = progress && getCurrentScene(progress);
   if (progress === undefined || scene === undefined) return false;
   const isAnswered = progress.step === "answered" || progress.step === "over";
-  const unanswered = progress.chapter.scenes.slice(progress.at + (isAnswered ? 1 : 0));
+  const unanswered = progress.lesson.scenes.slice(progress.sceneIndex + (isAnswered ? 1 : 0));
   if (unanswered.some(({ ask }) => ask?.measure.of === "moduloMoves")) return false;
   const { ask, provided = [] } = scene;
   const ofAnswer = ask !== undefined && isAnswered ? [ask, ...(ask.provided ?? [])] : [];

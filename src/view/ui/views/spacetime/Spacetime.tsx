@@ -207,7 +207,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   const { surface, canvas, hint, view, onKey } = useDiagram(services, diagram);
   const answer = useStore(diagram, (state) => state.answer);
   const askWhy = useView((state) => state.askWhy);
-  const hasStage = useView(({ picture }) => picture === "both") && !isNarrow;
+  const hasStage = useView(({ view }) => view === "both") && !isNarrow;
   useRootAttribute("diagram", "");
   useExplanations(services, diagram);
   useRevealExplainedEvent(diagram, view);

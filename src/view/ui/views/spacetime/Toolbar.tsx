@@ -61,8 +61,8 @@ export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
   const spacing = useStore(diagram, (state) => state.spacing);
   const isDown = useStore(diagram, (state) => state.shown === "down");
   const isFollowing = useStore(diagram, (state) => state.isFollowing);
-  const isBeside = useView((state) => state.picture === "both");
-  const showPicture = useView((state) => state.showPicture);
+  const isBeside = useView((state) => state.view === "both");
+  const openView = useView((state) => state.openView);
   const bar = useRef<HTMLDivElement>(null);
   useRovingTabIndex(bar);
   return (
@@ -111,13 +111,13 @@ export function Toolbar({ diagram, view, isNarrow }: ToolbarProps) {
             <TooltipButton
               name={isBeside ? "Show only the diagram" : "Show beside the cluster"}
               kind="icon"
-              onClick={() => showPicture(isBeside ? "spacetime" : "both")}
+              onClick={() => openView(isBeside ? "spacetime" : "both")}
             >
               {isBeside ? <Square size={16} aria-hidden="true" /> : <Columns2 size={16} aria-hidden="true" />}
             </TooltipButton>
           </>
         )}
-        <TooltipButton name="Close the diagram" kind="icon" onClick={() => showPicture("stage")}>
+        <TooltipButton name="Close the diagram" kind="icon" onClick={() => openView("stage")}>
           <X size={16} aria-hidden="true" />
         </TooltipButton>
       </div>

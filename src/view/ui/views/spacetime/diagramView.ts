@@ -193,7 +193,7 @@ export class DiagramView {
       () => this.#surface.destroy(),
       services.frames.subscribe(redraw),
       services.store.subscribe((now, before) => {
-        const isMoved = now.hovered !== before.hovered || now.hoveredMessage !== before.hoveredMessage;
+        const isMoved = now.hoveredReplica !== before.hoveredReplica || now.hoveredMessage !== before.hoveredMessage;
         if (isMoved || now.selection !== before.selection || now.spacetimeSelection !== before.spacetimeSelection)
           redraw();
       }),
@@ -276,7 +276,12 @@ export class DiagramView {
 
   #emphasis(): DiagramHighlights {
     const { answer } = this.#parts.diagram.getState();
-    const { hovered, hoveredMessage, selection, spacetimeSelection: chosen } = this.#parts.services.store.getState();
+    const {
+      hoveredReplica: hovered,
+      hoveredMessage,
+      selection,
+      spacetimeSelection: chosen,
+    } = this.#parts.services.store.getState();
     const past =
       answer.kind !== "told"
         ? undefined

@@ -90,11 +90,13 @@ it("shows which shards have an outage, and only its own in an open shard", async
 
 it("hides outages until a lesson's last question is answered", async () => {
   const state = (await openRun(SYNCHRONOUS)).store.getState();
-  const lesson = lessonNamed("who-can-save");
-  const last = present(lesson.chapter, "scenes").scenes.findLastIndex(({ ask }) => ask !== undefined);
-  const { course } = await (await lessonStops(lesson)).stopAt(last, "asking");
-  expect(selectVisibleOutages({ ...state, lesson, course })).toBe(NO_OUTAGES);
-  expect(selectVisibleOutages({ ...state, lesson, course: { ...course, step: "answered" } })).toBe(state.outages);
+  const scenario = lessonNamed("who-can-save");
+  const last = present(scenario.lesson, "scenes").scenes.findLastIndex(({ ask }) => ask !== undefined);
+  const { lessonProgress } = await (await lessonStops(scenario)).stopAt(last, "asking");
+  expect(selectVisibleOutages({ ...state, scenario, lessonProgress })).toBe(NO_OUTAGES);
+  expect(selectVisibleOutages({ ...state, scenario, lessonProgress: { ...lessonProgress, step: "answered" } })).toBe(
+    state.outages,
+  );
 });
 
 it("reserves a row for outages in every layout", () => {

@@ -6,18 +6,18 @@ import { closeTopmostLayer } from "../../../../../src/view/ui/shared/actions/dis
 import { chooseFromMainMenu } from "../../../../support/menus.ts";
 import { renderApp } from "../../../../support/renderApp.tsx";
 
-function openIn({ overlays, picture, sheetOpen, footOpen }: ViewState): readonly string[] {
+function openIn({ overlays, view, isPanelOpen, isTimelineOpen }: ViewState): readonly string[] {
   return [
-    ...(footOpen ? ["foot"] : []),
-    ...(sheetOpen ? ["panel"] : []),
-    ...(picture === "stage" ? [] : [picture]),
+    ...(isTimelineOpen ? ["foot"] : []),
+    ...(isPanelOpen ? ["panel"] : []),
+    ...(view === "stage" ? [] : [view]),
     ...overlays.map(() => "overlay"),
   ];
 }
 
 it("closes only the last thing opened on Escape, even from a text field", async () => {
   const { user, store } = await renderApp({ shows: "plain" });
-  act(() => store.setState({ footOpen: true, picture: "map" }));
+  act(() => store.setState({ isTimelineOpen: true, view: "map" }));
   await user.keyboard("/");
   await waitFor(() => expect(screen.getByRole("textbox", { name: /^Search/ })).toHaveFocus());
   await user.click(screen.getByRole("button", { name: "Menu" }));
@@ -49,24 +49,24 @@ it("hides the next-step button on Escape once nothing else is open, and can rest
 
 it("closes overlays before leaving a presentation", async () => {
   const { services, store } = await renderApp({ shows: "plain" });
-  act(() => store.setState({ presents: true }));
+  act(() => store.setState({ isPresenting: true }));
   // A presentation closes the panel as it begins.
-  act(() => store.setState({ sheetOpen: true }));
+  act(() => store.setState({ isPanelOpen: true }));
   act(() => closeTopmostLayer(services));
-  expect(store.getState()).toMatchObject({ sheetOpen: false, presents: true });
+  expect(store.getState()).toMatchObject({ isPanelOpen: false, isPresenting: true });
   act(() => closeTopmostLayer(services));
-  expect(store.getState().presents).toBe(false);
+  expect(store.getState().isPresenting).toBe(false);
 });
 
 it("presents the open view, and ends the presentation with F or Escape", async () => {
   const { user, store } = await renderApp({ shows: "plain" });
-  act(() => store.getState().showPicture("logs"));
+  act(() => store.getState().openView("logs"));
   for (const key of ["f", "{Escape}"]) {
     await user.keyboard("f");
     await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
-    expect(store.getState().picture).toBe("logs");
+    expect(store.getState().view).toBe("logs");
     await user.keyboard(key);
-    expect(store.getState()).toMatchObject({ presents: false, picture: "logs" });
+    expect(store.getState()).toMatchObject({ isPresenting: false, view: "logs" });
   }
 });
 

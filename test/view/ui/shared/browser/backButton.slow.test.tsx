@@ -43,16 +43,16 @@ async function renderWithHistory() {
 
 it("closes the last thing opened, and leaves the page when nothing is open", async () => {
   const { store, go, isLeft, expectState } = await renderWithHistory();
-  act(() => store.getState().setPanel("write"));
+  act(() => store.getState().openPanel("write"));
   act(() => store.getState().openDialog({ kind: "keys" }));
   await screen.findByRole("dialog", { name: "Keyboard shortcuts" });
   await go(-1);
-  await expectState({ dialog: undefined, overlays: [], sheetOpen: true });
+  await expectState({ dialog: undefined, overlays: [], isPanelOpen: true });
   await go(-1);
-  await expectState({ sheetOpen: false });
+  await expectState({ isPanelOpen: false });
   // A layer that was closed in another way must not cost a press of Back.
-  act(() => store.getState().setPanel("write"));
-  act(() => store.setState({ sheetOpen: false }));
+  act(() => store.getState().openPanel("write"));
+  act(() => store.setState({ isPanelOpen: false }));
   expect(isLeft()).toBe(false);
   await go(-1);
   await waitFor(() => expect(isLeft()).toBe(true));
@@ -60,15 +60,15 @@ it("closes the last thing opened, and leaves the page when nothing is open", asy
 
 it("adds entries as layers open, because browsers skip entries added after Back", async () => {
   const { store, go, isLeft, pushState, expectState } = await renderWithHistory();
-  act(() => store.setState({ footOpen: true, sheetOpen: true }));
+  act(() => store.setState({ isTimelineOpen: true, isPanelOpen: true }));
   // Selections and notices get no history entry.
   act(() => store.getState().select({ kind: "replica", replicaId: r1 }));
   act(() => store.getState().notify("Something."));
   expect(pushState).toHaveBeenCalledTimes(2);
   await go(-1);
-  await expectState({ footOpen: true, sheetOpen: false });
+  await expectState({ isTimelineOpen: true, isPanelOpen: false });
   await go(-1);
-  await expectState({ footOpen: false });
+  await expectState({ isTimelineOpen: false });
   expect(pushState).toHaveBeenCalledTimes(2);
   expect(isLeft()).toBe(false);
 });
@@ -91,10 +91,16 @@ it("shows an error that occurs while a layer closes, and keeps working", async (
 
 it("returns from a replayed violation", async () => {
   const { store, go, isLeft, expectState } = await renderWithHistory();
-  const lookBack = { verdict: "AcknowledgedWritesKept", at: ZERO, message: "", from: ZERO, wasPlaying: false } as const;
-  act(() => store.setState({ lookBack }));
+  const shownViolation = {
+    verdict: "AcknowledgedWritesKept",
+    at: ZERO,
+    message: "",
+    from: ZERO,
+    wasPlaying: false,
+  } as const;
+  act(() => store.setState({ shownViolation }));
   await go(-1);
-  await expectState({ lookBack: undefined });
+  await expectState({ shownViolation: undefined });
   expect(isLeft()).toBe(false);
 });
 
@@ -104,15 +110,15 @@ it("moves through the views with Back and Forward, and names the view in the add
   await user.keyboard("dv");
   expect(location.search).toBe("?scenario=files/mine.json&view=map");
   await go(-1);
-  await expectState({ picture: "both" });
+  await expectState({ view: "both" });
   expect(location.search).toBe("?scenario=files/mine.json&view=spacetime");
   await go(1);
-  await expectState({ picture: "map" });
+  await expectState({ view: "map" });
   await go(-2);
-  await expectState({ picture: "stage" });
+  await expectState({ view: "stage" });
   expect(location.search).toBe("?scenario=files/mine.json");
   await go(2);
-  await expectState({ picture: "map", coveredViews: ["both"] });
+  await expectState({ view: "map", coveredViews: ["both"] });
 });
 
 it("keeps what was stored in a layer's entry when the layer closes", async () => {
@@ -120,7 +126,7 @@ it("keeps what was stored in a layer's entry when the layer closes", async () =>
   await user.keyboard("v");
   setHistoryLectureId("lecture");
   await go(-1);
-  await expectState({ picture: "stage" });
+  await expectState({ view: "stage" });
   expect(getHistoryLectureId()).toBe("lecture");
 });
 
@@ -129,13 +135,13 @@ it("does not mistake a pasted link for Back", async () => {
   await user.keyboard("v");
   history.pushState(null, "", "#run=1.A");
   await go(0);
-  expect([store.getState().picture, location.hash, isLeft()]).toEqual(["map", "#run=1.A", false]);
+  expect([store.getState().view, location.hash, isLeft()]).toEqual(["map", "#run=1.A", false]);
 });
 
 it("adds no entries in a frame", async () => {
   vi.stubGlobal("self", {});
   const { user, pushState, expectState } = await renderWithHistory();
   await user.keyboard("v");
-  await expectState({ picture: "map" });
+  await expectState({ view: "map" });
   expect(pushState).not.toHaveBeenCalled();
 });

@@ -49,10 +49,10 @@ describe("a tab that loads a newer version", () => {
 
   it("defers the notice until a presentation ends, even if that is in a later tab", async () => {
     rememberVersion(other);
-    const first = await openTab({ presents: true });
+    const first = await openTab({ isPresenting: true });
     expect(said(first)).toBeUndefined();
-    const second = await openTab({ presents: true });
-    second.setState({ presents: false });
+    const second = await openTab({ isPresenting: true });
+    second.setState({ isPresenting: false });
     expect(said(second)).toBe(TAKEN);
     expect(said(await openTab())).toBeUndefined();
   });
@@ -72,10 +72,10 @@ it("shows a persistent notice when an update is available", async () => {
 });
 
 it("restores the update notice after another notice, until it is dismissed", async () => {
-  const store = await openTab({ presents: true });
+  const store = await openTab({ isPresenting: true });
   const { notify, dismissNotice } = store.getState();
   worker.dispatchEvent(new MessageEvent("message", { data: [other] }));
-  store.setState({ presents: false });
+  store.setState({ isPresenting: false });
   notify("This is the plain cluster.", "undo");
   expect(said(store)).toBe("This is the plain cluster.");
   dismissNotice();

@@ -58,26 +58,26 @@ describe("the embedded app", () => {
 
   it("shows whether a guess was right", async () => {
     const { store } = await renderApp({ frame: aFrame() });
-    const lesson = loadBuiltInLesson("who-leads");
-    if ("problem" in lesson) throw new Error(lesson.problem);
-    const { chapter } = lesson;
-    const at = chapter.scenes.findIndex(({ ask }) => ask !== undefined);
+    const scenario = loadBuiltInLesson("who-leads");
+    if ("problem" in scenario) throw new Error(scenario.problem);
+    const { lesson } = scenario;
+    const at = lesson.scenes.findIndex(({ ask }) => ask !== undefined);
     const answer = { reveal: ZERO, value: 3, curve: [], provided: [] };
     const begun = createLessonProgress(
-      chapter,
-      chapter.scenes.map(() => ({ at: ZERO, answer })),
+      lesson,
+      lesson.scenes.map(() => ({ at: ZERO, answer })),
     );
     const answered = (guess: number) => ({
       ...begun,
-      at,
+      sceneIndex: at,
       step: "answered" as const,
       guesses: begun.guesses.map(() => guess),
     });
-    act(() => store.setState({ lesson, course: answered(2) }));
+    act(() => store.setState({ scenario, lessonProgress: answered(2) }));
     expect(await screen.findByText("r2", { exact: false, selector: "[data-yours]" })).toHaveTextContent(
       "Your guess: r2",
     );
-    act(() => store.setState({ course: answered(3) }));
+    act(() => store.setState({ lessonProgress: answered(3) }));
     expect(await screen.findByText("r3", { exact: false, selector: "[data-right]" })).toHaveTextContent(
       "Your guess: r3",
     );
@@ -87,11 +87,11 @@ describe("the embedded app", () => {
     const { store } = await renderApp({ frame: aFrame(), shows: "plain" });
     await screen.findByRole("heading", { level: 2 });
     const open = (name: string) => {
-      const lesson = loadBuiltInLesson(name);
-      if ("problem" in lesson) throw new Error(lesson.problem);
-      const { chapter } = lesson;
-      const plan = chapter.scenes.map(() => ({ at: ZERO, answer: undefined }));
-      act(() => store.setState({ lesson, course: createLessonProgress(chapter, plan) }));
+      const scenario = loadBuiltInLesson(name);
+      if ("problem" in scenario) throw new Error(scenario.problem);
+      const { lesson } = scenario;
+      const plan = lesson.scenes.map(() => ({ at: ZERO, answer: undefined }));
+      act(() => store.setState({ scenario, lessonProgress: createLessonProgress(lesson, plan) }));
     };
     open("what-is-an-embedding");
     expect(await screen.findByRole("region", { name: "Embedding map" })).toBeVisible();
@@ -105,7 +105,7 @@ describe("the embedded app", () => {
     await screen.findByRole("heading", { level: 2 });
     void openSearch({ store });
     expect(await screen.findByText(/“Open full page” to see it/)).toBeVisible();
-    expect(store.getState().sheetOpen).toBe(false);
+    expect(store.getState().isPanelOpen).toBe(false);
   });
 });
 

@@ -9,16 +9,16 @@ afterEach(() => void vi.useRealTimers());
 it("keeps a persistent notice until it is dismissed or replaced", async () => {
   const { store } = await renderApp({ frame: healthyTrio });
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-  const { notify, notifyToStay, leaveNotice } = store.getState();
+  const { notify, notifyUntilDismissed, clearTemporaryNotice } = store.getState();
   const waitLong = () => act(() => void vi.advanceTimersByTime(600_000));
-  act(() => notifyToStay("Something is new."));
+  act(() => notifyUntilDismissed("Something is new."));
   waitLong();
   // Seeking or switching runs clears only temporary notices.
-  act(leaveNotice);
+  act(clearTemporaryNotice);
   expect(screen.getByText("Something is new.")).toBeVisible();
   fireEvent.click(screen.getByRole("button", { name: "Dismiss this message" }));
   expect(screen.queryByText("Something is new.")).toBeNull();
-  act(() => notifyToStay("Something is new."));
+  act(() => notifyUntilDismissed("Something is new."));
   act(() => notify("Redone."));
   expect(screen.queryByText("Something is new.")).toBeNull();
   expect(screen.getByText("Redone.")).toBeVisible();

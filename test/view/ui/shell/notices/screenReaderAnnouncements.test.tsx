@@ -113,7 +113,7 @@ describe("the live region", () => {
     const shown = parts.flatMap((part) => document.querySelector(part)?.firstChild?.textContent ?? []);
     expect(shown).toHaveLength(3);
     expect(region?.textContent).toBe(shown.join(" "));
-    act(() => store.getState().setPanel("events"));
+    act(() => store.getState().openPanel("events"));
     turn(r2);
     await waitFor(() => expect(region).toHaveTextContent(/paused r2/));
   });

@@ -23,7 +23,7 @@ describe("the command palette", () => {
     const { user, session, store } = await renderApp({ shows: "plain" });
     await user.keyboard(`${CTRL_K}isolate r2{Enter}`);
     await waitFor(() => expect(session.commands).toEqual([{ kind: "isolate", replicaId: 2 }]));
-    expect(store.getState()).toMatchObject({ dialog: undefined, showsMarks: false });
+    expect(store.getState()).toMatchObject({ dialog: undefined, showsProtocolMarks: false });
   });
 
   it("opens from a text field, and returns the focus there", async () => {
@@ -38,7 +38,7 @@ describe("the command palette", () => {
   it("does not replace a dialog with unfinished work", async () => {
     const { user, store } = await renderApp();
     await user.keyboard(`p${CTRL_K}`);
-    expect(store.getState()).toMatchObject({ panel: "partition", sheetOpen: true });
+    expect(store.getState()).toMatchObject({ panel: "partition", isPanelOpen: true });
   });
 
   it("says why an action is unavailable, and stays open", async () => {
@@ -60,7 +60,7 @@ describe("the command palette", () => {
 
   it("starts a puzzle", async () => {
     const { store } = await openPalette("puzzle 1{Enter}");
-    await waitFor(() => expect(store.getState().lesson?.name).toBe("two-leaders"));
+    await waitFor(() => expect(store.getState().scenario?.name).toBe("two-leaders"));
   });
 
   it("shows a definition in the glossary, without axe violations", async () => {
@@ -83,7 +83,7 @@ describe("the palette's search", () => {
   ] as const)("offers exactly the settings that it can focus with %s", async (_, cluster) => {
     const { services, store, emit } = await renderPanel();
     await emit({ config: aConfig(3, cluster) });
-    act(() => store.getState().setPanel("settings"));
+    act(() => store.getState().openPanel("settings"));
     await screen.findByLabelText("Seed");
     const switcher = screen.getByRole("button", { name: "Settings: switch panel" });
     for (const { title, unavailable, perform } of buildSettingItems(store.getState())) {

@@ -99,7 +99,7 @@ describe("the search panel", () => {
 describe("the events panel", () => {
   async function renderEvents(): ReturnType<typeof renderPanel> {
     const app = await renderPanel();
-    act(() => app.store.getState().setPanel("events"));
+    act(() => app.store.getState().openPanel("events"));
     return app;
   }
 

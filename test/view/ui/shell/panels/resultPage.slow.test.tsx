@@ -227,10 +227,10 @@ it("shows the item and its recommendations without a query", async () => {
 it("shows no vectors and neither button while a lesson asks", async () => {
   const page = await search(compileInputs(STALE_VECTOR));
   await openRank(1);
-  const lesson = lessonNamed("one-search-twice");
-  const course = await initialLessonProgress(lesson);
+  const scenario = lessonNamed("one-search-twice");
+  const lessonProgress = await initialLessonProgress(scenario);
   act(() => {
-    page.store.setState({ lesson, course });
+    page.store.setState({ scenario, lessonProgress });
     updateSearch(page, { lesson: { hidesMarks: false } });
   });
   await screen.findByRole("article");

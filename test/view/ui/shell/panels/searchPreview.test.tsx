@@ -99,7 +99,7 @@ describe("the search preview", () => {
     expect(session.searches).toHaveLength(1);
     await user.keyboard("{Escape}");
     expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
-    expect(store.getState().sheetOpen).toBe(false);
+    expect(store.getState().isPanelOpen).toBe(false);
     expect(session.commands, "a look at a client is no part of the run").toEqual([]);
   });
 
@@ -207,7 +207,7 @@ describe("the search preview", () => {
     const comparison = await run.ask("search", vector, 5);
     const { store, emit } = await renderApp({ frame, shows: "plain", comparison });
     const search = { page: "results" as const, clientId: c2, sent: { clientId: c2, label: "", at: seconds(5) } };
-    act(() => store.setState({ panel: "search", sheetOpen: true, query: usual }));
+    act(() => store.setState({ panel: "search", isPanelOpen: true, query: usual }));
     expect(await screen.findByRole("tab", { name: "r2 1 at risk" })).toBeVisible();
     const item = present(comparison.truth[0], "the order").item;
     act(() => store.setState({ search: { page: "options" } }));
@@ -224,7 +224,7 @@ describe("the search preview", () => {
     await emit(await run.pull());
     expect(store.getState().pendingLosses).toBe(0);
     expect(getPanel().getByText("at risk")).toBeVisible();
-    for (const sheetOpen of [false, true]) act(() => store.setState({ sheetOpen }));
+    for (const isPanelOpen of [false, true]) act(() => store.setState({ isPanelOpen }));
     expect(await getPanel().findByText("at risk")).toBeVisible();
   });
 
@@ -237,7 +237,7 @@ describe("the search preview", () => {
 
   it("shows the colour of the write that a wrong result waits for, as a protocol mark", async () => {
     const { store } = await opened();
-    act(() => store.setState({ showsMarks: true }));
+    act(() => store.setState({ showsProtocolMarks: true }));
     const colours = getPanel()
       .getAllByRole("listitem")
       .map((row) => within(row).queryByTitle("The write that this replica lacks")?.style.background);
@@ -283,7 +283,7 @@ describe("the search preview", () => {
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     await act(async () =>
-      store.setState({ panel: "search", sheetOpen: true, search: { page: "results" as const, clientId: c2 } }),
+      store.setState({ panel: "search", isPanelOpen: true, search: { page: "results" as const, clientId: c2 } }),
     );
     await act(async () => setQuery({ store }, usual));
     const line = await getPanel().findByText("client c2 would wait for r2.");
@@ -332,7 +332,7 @@ describe("the search preview", () => {
     });
     const { store } = await renderApp({ frame, shows: "plain", comparison: twoOnTheirWay() });
     await act(async () =>
-      store.setState({ panel: "search", sheetOpen: true, search: { page: "results" as const, clientId: c2 } }),
+      store.setState({ panel: "search", isPanelOpen: true, search: { page: "results" as const, clientId: c2 } }),
     );
     await act(async () => setQuery({ store }, { ...store.getState().query, vector: new Float32Array([1, 0]) }));
     expect(await words().findByRole("heading", { name: "No answer for client c2." })).toBeVisible();

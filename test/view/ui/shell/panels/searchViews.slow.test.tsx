@@ -152,7 +152,7 @@ describe("asking why", () => {
     const { store } = await renderApp({ comparison: aComparison(), items });
     act(() => store.getState().openDialog({ kind: "partition" }));
     act(() => store.getState().askWhy({ kind: "unapplied", at: seconds(5), replicaId: r2, version, id: "p-2" }));
-    expect(store.getState()).toMatchObject({ dialog: undefined, picture: "both" });
+    expect(store.getState()).toMatchObject({ dialog: undefined, view: "both" });
     act(() => store.getState().openDialog({ kind: "partition" }));
     act(() => store.getState().askWhy(undefined));
     expect(store.getState().dialog).toEqual({ kind: "partition" });
@@ -377,9 +377,9 @@ describe("the map", () => {
   it("opens the panel for a search, and restores focus when it closes", async () => {
     const { user, store } = await mapped();
     const list = within(screen.getByRole("region", { name: "Items on the map" }));
-    act(() => store.setState({ sheetOpen: false }));
+    act(() => store.setState({ isPanelOpen: false }));
     await user.click(list.getByRole("button", { name: /Oak boot/ }));
-    expect(store.getState()).toMatchObject({ panel: "search", sheetOpen: true });
+    expect(store.getState()).toMatchObject({ panel: "search", isPanelOpen: true });
     await user.click(screen.getByRole("button", { name: "Back to the cluster" }));
     await waitFor(() => expect(screen.getByRole("button", { name: "View: Cluster" })).toHaveFocus());
   });
@@ -395,7 +395,7 @@ describe("the map", () => {
   it("shows an error if loading fails", async () => {
     const app = await renderApp({ items });
     app.session.answers.holdings = () => Promise.reject(new Error("no answer"));
-    await act(() => Promise.resolve(app.store.getState().showPicture("map")));
+    await act(() => Promise.resolve(app.store.getState().openView("map")));
     expect(await screen.findByText("The map cannot be drawn: no answer")).toBeVisible();
   });
 });

@@ -40,7 +40,7 @@ it("shows that a folded section has a warning", async () => {
 it("remembers the open sections while another panel is shown", async () => {
   const app = await renderPanel();
   await openSettings(app, "Elections");
-  act(() => app.store.getState().setPanel("events"));
+  act(() => app.store.getState().openPanel("events"));
   await openSettings(app);
   expect(await screen.findByRole("textbox", { name: "Heartbeat" })).toBeVisible();
   expect(screen.queryByRole("textbox", { name: "Seed" })).toBeNull();
@@ -62,7 +62,7 @@ it("folds by keyboard, and keeps a value that has not been applied yet", async (
 it.each([
   [{ settingToFocus: "Disk sync" }, "textbox", "Disk sync"],
   [{ settingToFocus: "Workload" }, "button", "Workload"],
-  [{ wantsLink: true }, "combobox", "From"],
+  [{ shouldFocusLink: true }, "combobox", "From"],
 ])("unfolds and focuses the target of %j", async (request, role, name) => {
   const app = await renderPanel();
   await openSettings(app, "Run");

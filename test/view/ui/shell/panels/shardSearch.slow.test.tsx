@@ -109,7 +109,7 @@ it("never lists the results of a recent search or of the previous query", async 
 
 it("shows the preview on the map", async () => {
   const { session, store } = await previewDeadShard();
-  act(() => store.getState().showPicture("map"));
+  act(() => store.getState().openView("map"));
   const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
   expect(await map.findByRole("heading", { name: /^Shard A would not answer/ })).toBeVisible();
   expect(session.commands).toEqual([]);

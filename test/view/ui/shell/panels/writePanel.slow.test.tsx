@@ -122,7 +122,7 @@ it("follows through other panels and a new run, until the side panel closes", as
   const { user, store, emit } = await opened();
   act(() => openPartitionForm(store, true));
   act(() => closePartitionPanel(store));
-  act(() => store.getState().setPanel("events"));
+  act(() => store.getState().openPanel("events"));
   await emit({ runId: healthyTrio.runId + 1 });
   expect(store.getState()).toMatchObject({ isFollowing: true, chosenItem: "p-001" });
   await user.click(button("Close the panel"));

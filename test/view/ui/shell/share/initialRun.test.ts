@@ -84,11 +84,11 @@ describe("the initial run", () => {
   });
 
   it("comes from the scenario or seed in the query string", async () => {
-    const lesson = present(await resolveInitialRun({ ...nowhere, search: "?scenario=two-am&seed=7" }));
-    expect(getInitialRunInputs(lesson).config.seed).toBe(7);
-    const page = await aPageThatBeginsWith(lesson);
-    await openInitialRun(page, lesson, () => Promise.reject(new Error("the usual run is not asked for")));
-    expect(page.store.getState()).toMatchObject({ lesson: { name: "two-am" }, undoRuns: [] });
+    const scenario = present(await resolveInitialRun({ ...nowhere, search: "?scenario=two-am&seed=7" }));
+    expect(getInitialRunInputs(scenario).config.seed).toBe(7);
+    const page = await aPageThatBeginsWith(scenario);
+    await openInitialRun(page, scenario, () => Promise.reject(new Error("the usual run is not asked for")));
+    expect(page.store.getState()).toMatchObject({ scenario: { name: "two-am" }, undoRuns: [] });
     const seeded = present(await resolveInitialRun({ ...nowhere, search: "?seed=9" }));
     expect(getInitialRunInputs(seeded)).toEqual({ ...usual, config: firstPageRun(9) });
   });
@@ -145,8 +145,8 @@ describe("the initial run", () => {
     aHistory();
     const { page } = await aPageWithHistory();
     const saver = await RunSaver.open(page, false, createBrowserPlatform());
-    const lesson = lessonNamed("one-write");
-    page.store.setState({ lesson, opensLesson: lesson });
+    const scenario = lessonNamed("one-write");
+    page.store.setState({ scenario, loadingScenario: scenario });
     await saver.autosave();
 
     const address = { ...nowhere, search: "?lesson=one-write" };
@@ -154,7 +154,10 @@ describe("the initial run", () => {
     vi.stubGlobal("document", undefined);
     const reloaded = await createHeadlessPage();
     await openRequestedContent(reloaded, address);
-    expect(reloaded.store.getState()).toMatchObject({ lesson: { name: "one-write" }, course: { at: 0 } });
+    expect(reloaded.store.getState()).toMatchObject({
+      scenario: { name: "one-write" },
+      lessonProgress: { sceneIndex: 0 },
+    });
   });
 
   it("comes from the tab's autosave, which survives if opening is cancelled", async () => {
@@ -230,7 +233,7 @@ it("opens a link to the drill that was pasted while the page was starting", asyn
   const saver = await getRunSaver(page);
   saver.stop();
   await saver.autosave();
-  expect(page.store.getState()).toMatchObject({ picture: "drill", drillLink });
+  expect(page.store.getState()).toMatchObject({ view: "drill", drillLink });
 });
 
 describe("back and forward in the browser", () => {

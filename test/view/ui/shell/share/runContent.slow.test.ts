@@ -76,7 +76,7 @@ describe("a shared run", () => {
     const commands = [{ at: seconds(3), command: { kind: "crash", replicaId: replicaId(1) } }] as const;
     const kept = { id: 7, name: "With a crash", inputs: { ...inputs, commands }, at: seconds(4) };
     here.store.getState().adoptBranches([kept], { id: 8, name: "Without" });
-    here.store.getState().setPanel("events");
+    here.store.getState().openPanel("events");
     const { content } = await pauseAndCaptureRun(here);
     await openRunContent(there, sent(content), true);
     const { branches, currentBranch, panel, undoRuns } = there.store.getState();
@@ -84,7 +84,7 @@ describe("a shared run", () => {
     expect(currentBranch.name).toBe("Without");
     expect(panel).toBe("events");
     // The link selects the tab without opening the side panel.
-    expect(there.store.getState().sheetOpen).toBe(false);
+    expect(there.store.getState().isPanelOpen).toBe(false);
     expect(undoRuns).toHaveLength(1);
   });
 

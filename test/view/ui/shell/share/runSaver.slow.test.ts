@@ -126,7 +126,7 @@ describe("RunSaver", () => {
     expect(kept[0]?.at).toBe(at);
 
     await leaveLessons(page);
-    expect(page.store.getState().lesson).toBeUndefined();
+    expect(page.store.getState().scenario).toBeUndefined();
     expect((await page.session.inputs()).inputs.config.cluster.replicaCount).toBe(3);
   });
 

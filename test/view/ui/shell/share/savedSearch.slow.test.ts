@@ -51,7 +51,7 @@ it("restores the example, a typed query and an emptied field, with the page, rep
   showSearch(page, search);
   for (const text of [undefined, "rubber duck", ""]) {
     if (text !== undefined) await setTextQuery(page, text);
-    expect(await reopen(page)).toMatchObject({ sheetOpen: true, search, query: page.store.getState().query });
+    expect(await reopen(page)).toMatchObject({ isPanelOpen: true, search, query: page.store.getState().query });
   }
 });
 
@@ -63,7 +63,7 @@ it("restores a result's page and its mark on the map, which ends with the query"
   openResult(page, item);
   showOnMap(page, item.id);
   const other = await reopen(page);
-  expect(other).toMatchObject({ picture: "map", mapReplica: r2, search: { page: "item", item: { id: item.id } } });
+  expect(other).toMatchObject({ view: "map", mapReplica: r2, search: { page: "item", item: { id: item.id } } });
   expect(selectMarkedResult(other)).toBe(item.id);
   await setTextQuery(page, "boot");
   expect(selectMarkedResult(page.store.getState())).toBeUndefined();
@@ -83,15 +83,15 @@ it.each([undefined, 1, 2])(
     setQuery(page, query);
     const search = { clientId: clientId(2), replicaId: shard ? r2 : undefined };
     showSearch(page, search);
-    expect(await reopen(page)).toMatchObject({ shard, sheetOpen: true, query, search });
+    expect(await reopen(page)).toMatchObject({ shard, isPanelOpen: true, query, search });
   },
 );
 
 it("opens released links with the panel closed", async () => {
   const page = await openPage();
-  expect(await reopen(page, { panel: "shop" })).toMatchObject({ sheetOpen: false, search: { page: "item" } });
+  expect(await reopen(page, { panel: "shop" })).toMatchObject({ isPanelOpen: false, search: { page: "item" } });
   expect(await reopen(page, { picture: "map", selected: { query: "tent" } })).toMatchObject({
-    sheetOpen: false,
+    isPanelOpen: false,
     query: { text: "tent" },
   });
   expect((await reopen(page, { picture: "map", selected: { item: "p-001" } })).query.itemId).toBe("p-001");
@@ -101,21 +101,21 @@ it("shortens a long query when saving, and ignores one when reading", async () =
   const page = await openPage();
   const text = "a".repeat(MAX_SAVED_QUERY_LENGTH + 1);
   await setTextQuery(page, text);
-  expect(await reopen(page)).toMatchObject({ sheetOpen: false, query: { text: text.slice(1) } });
+  expect(await reopen(page)).toMatchObject({ isPanelOpen: false, query: { text: text.slice(1) } });
   expect((await reopen(page, { selected: { search: { text } } })).query).toEqual(EMPTY_QUERY);
 });
 
 it("neither saves nor restores the panel during a lesson", async () => {
   const page = await openPage();
-  const lesson = loadBuiltInLesson("who-leads");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson);
+  const scenario = loadBuiltInLesson("who-leads");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario);
   await setTextQuery(page, "tent");
   showSearch(page);
   const saved = attachLessonProgress((await pauseAndCaptureRun(page)).content, page.store.getState());
   expect(saved.selected?.search).toBeUndefined();
   const other = await reopen(page, { ...saved, selected: { search: { text: "tent", page: "results" } } });
-  expect(other).toMatchObject({ sheetOpen: false, query: EMPTY_QUERY });
+  expect(other).toMatchObject({ isPanelOpen: false, query: EMPTY_QUERY });
 });
 
 it("leaves the search out of a QR code only if it does not fit", async () => {

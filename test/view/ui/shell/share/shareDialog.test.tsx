@@ -26,9 +26,9 @@ const before = location.href;
 beforeEach(() => history.replaceState(null, "", "/r/"));
 afterEach(() => history.replaceState(null, "", before));
 
-async function openShare(lesson?: LoadedScenario) {
+async function openShare(scenario?: LoadedScenario) {
   const app = await renderDialogs({ frame: aFrame() });
-  if (lesson !== undefined) act(() => app.store.setState({ lesson }));
+  if (scenario !== undefined) act(() => app.store.setState({ scenario }));
   await app.user.keyboard("s");
   const dialog = within(await screen.findByRole("dialog", { name: "Share this moment" }));
   for (let picture = 0; picture < 3; picture += 1) await app.emit();
@@ -37,9 +37,9 @@ async function openShare(lesson?: LoadedScenario) {
 }
 
 function whoLeads() {
-  const lesson = loadBuiltInLesson("who-leads");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  return lesson;
+  const scenario = loadBuiltInLesson("who-leads");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  return scenario;
 }
 
 describe("a run that is still being computed", () => {
@@ -115,12 +115,12 @@ describe("the QR code", () => {
   ])("refuses “%s”", (typed) => expect(parsePublicUrl(typed)).toHaveProperty("problem"));
 
   it("opens a built-in lesson by name, adding the seed if it differs", () => {
-    const lesson = whoLeads();
-    expect(chooseShareTarget("#run=1.a", lesson).rest).toBe("?lesson=who-leads");
+    const scenario = whoLeads();
+    expect(chooseShareTarget("#run=1.a", scenario).rest).toBe("?lesson=who-leads");
     expect(chooseShareTarget("#run=1.a", undefined, 3).rest).toBe("#run=1.a");
-    const inputs = { ...lesson.inputs, config: { ...lesson.inputs.config, seed: 99 } };
-    expect(buildBuiltInQuery({ ...lesson, inputs })).toBe("?lesson=who-leads&seed=99");
-    expect(buildBuiltInQuery({ ...lesson, name: "mine.json" })).toBeUndefined();
+    const inputs = { ...scenario.inputs, config: { ...scenario.inputs.config, seed: 99 } };
+    expect(buildBuiltInQuery({ ...scenario, inputs })).toBe("?lesson=who-leads&seed=99");
+    expect(buildBuiltInQuery({ ...scenario, name: "mine.json" })).toBeUndefined();
   });
 });
 
@@ -139,13 +139,13 @@ describe("a built-in lesson", () => {
 
 describe("a user-written lesson", () => {
   it("is shared in full, except for the lecturer's notes", () => {
-    const lesson = whoLeads();
-    const { rest, opens } = chooseShareTarget("#run=1.a", { ...lesson, name: "mine.json" });
+    const scenario = whoLeads();
+    const { rest, opens } = chooseShareTarget("#run=1.a", { ...scenario, name: "mine.json" });
     expect(opens).toBe("“Leader election” from the beginning");
     const read = readLink(rest.slice(1));
     const scenes = read.ok ? read.content.chapter?.scenes : undefined;
-    expect(lesson.chapter.scenes.some(({ notes }) => notes !== "")).toBe(true);
-    expect(scenes).toEqual(lesson.chapter.scenes.map((scene) => ({ ...scene, notes: "" })));
+    expect(scenario.lesson.scenes.some(({ notes }) => notes !== "")).toBe(true);
+    expect(scenes).toEqual(scenario.lesson.scenes.map((scene) => ({ ...scene, notes: "" })));
   });
 });
 

@@ -207,7 +207,9 @@ describe("the axis", () => {
   it("has a lag lane while collapsed only once lag has reached a second", async () => {
     const { store } = await showHistory();
     const hasLane = (lag: number) => {
-      act(() => store.setState(({ furthest }) => ({ footOpen: false, furthest: { ...furthest, lag: seconds(lag) } })));
+      act(() =>
+        store.setState(({ furthest }) => ({ isTimelineOpen: false, furthest: { ...furthest, lag: seconds(lag) } })),
+      );
       return screen.queryByText("Lag", { selector: "dt" }) !== null;
     };
     expect([0, 0.9, 1, 5].map(hasLane)).toEqual([false, false, true, true]);
@@ -219,10 +221,10 @@ describe("the axis", () => {
     expect(row(/^Term/)).toBe("3");
     expect(row(/^Lag/)).toBe("12 ms");
     expect(row(/^Write$/)).toBe("26 ms");
-    expect(store.getState().hovered).toBe(r2);
+    expect(store.getState().hoveredReplica).toBe(r2);
     fireEvent.pointerLeave(axis(), { pointerType: "mouse" });
     expect(row(/^Lag/)).toBe("348 ms");
-    expect(store.getState().hovered).toBeUndefined();
+    expect(store.getState().hoveredReplica).toBeUndefined();
   });
 
   it("shows the lowest recall, also on hover and to screen readers", async () => {
@@ -237,9 +239,9 @@ describe("the axis", () => {
     // The third lane: below marks, terms, lag and queue.
     fireEvent.pointerMove(axis(), { clientX: 100, clientY: 150, pointerType: "mouse" });
     expect(row(/^Recall/)).toBe("95%");
-    expect(store.getState().hovered).toBe(r2);
+    expect(store.getState().hoveredReplica).toBe(r2);
     fireEvent.pointerLeave(axis(), { pointerType: "mouse" });
-    expect(store.getState().hovered).toBeUndefined();
+    expect(store.getState().hoveredReplica).toBeUndefined();
     axis().focus();
     await user.keyboard("{Shift>}{ArrowDown}{/Shift}");
     expect(axis()).toHaveAttribute("aria-valuetext", expect.stringContaining("search recall 81.3% on r3"));
@@ -482,10 +484,10 @@ describe("on a phone", () => {
   it("shows either a panel or the timeline, which opens for a jump to a time", async () => {
     const { user, store } = await showWholePage();
     act(() => store.getState().closePanel());
-    act(() => store.setState({ sheetOpen: true }));
-    expect(store.getState().footOpen).toBe(false);
+    act(() => store.setState({ isPanelOpen: true }));
+    expect(store.getState().isTimelineOpen).toBe(false);
     await user.keyboard("j");
-    expect(store.getState()).toMatchObject({ footOpen: true, sheetOpen: false });
+    expect(store.getState()).toMatchObject({ isTimelineOpen: true, isPanelOpen: false });
     expect(screen.getByRole("textbox", { name: "Jump to time" })).toBeVisible();
   });
 });

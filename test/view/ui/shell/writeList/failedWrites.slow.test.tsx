@@ -26,7 +26,7 @@ const withWrites = (writes: Partial<RequestStatus>) => ({
 
 it("counts each write once, and keeps a presentation's counter of failed writes when rewinding", async () => {
   const { emit, store } = await renderApp({ frame: healthyTrio });
-  act(() => store.setState({ presents: true, lesson: createSandboxScenario(), sheetOpen: false }));
+  act(() => store.setState({ isPresenting: true, scenario: createSandboxScenario(), isPanelOpen: false }));
   await screen.findByRole("region", { name: "Acknowledged and lost writes" });
   expect(counter(/failed write/)).toBeNull();
   await emit(withWrites({ succeeded: 1, failed: 1 }));

@@ -42,32 +42,32 @@ it("follows a suggested lecture from any of its lessons, until a lesson is start
   expect(lessons.parentElement).toHaveTextContent("45 min");
   await user.click(within(lessons).getByText("4. Replication lag"));
   await waitFor(() =>
-    expect(store.getState()).toMatchObject({ lesson: { name: "six-seconds" }, opensLesson: undefined }),
+    expect(store.getState()).toMatchObject({ scenario: { name: "six-seconds" }, loadingScenario: undefined }),
   );
   expect(getNextLessonName(store.getState())).toBe("cut-off-shop");
   await user.keyboard("l");
   await user.click(await screen.findByLabelText("Restart: Replication lag"));
-  await waitFor(() => expect(store.getState().opensLesson).toBeUndefined());
+  await waitFor(() => expect(store.getState().loadingScenario).toBeUndefined());
   expect(getNextLessonName(store.getState())).toBe("what-is-an-embedding");
 });
 
 it("restarts the timetable when the same lecture is started again", async () => {
   const { user, store, catalog } = await openCatalog();
-  const lecture = "lecture-1";
-  if (!isLectureId(lecture)) throw new Error("That should be an id.");
-  const presenting = {
-    lecture,
+  const id = "lecture-1";
+  if (!isLectureId(id)) throw new Error("That should be an id.");
+  const lecture = {
+    id,
     isBlack: false,
     began: 0,
-    chapter: undefined,
-    course: { began: 0, minute: 0 },
+    timedLesson: undefined,
+    timetableStart: { began: 0, minute: 0 },
     votes: {},
   };
-  act(() => store.setState({ followedLecture: "quorums", presenting }));
+  act(() => store.setState({ followedLecture: "quorums", lecture }));
   await user.click(catalog.getByText("Suggested lectures"));
   await user.click(catalog.getByLabelText("Start the lecture: Quorums"));
-  await waitFor(() => expect(store.getState().opensLesson).toBeUndefined());
-  expect(store.getState().presenting).toEqual({ ...presenting, course: undefined });
+  await waitFor(() => expect(store.getState().loadingScenario).toBeUndefined());
+  expect(store.getState().lecture).toEqual({ ...lecture, timetableStart: undefined });
 });
 
 it("searches and starts an entry from the keyboard", async () => {
@@ -77,7 +77,7 @@ it("searches and starts an entry from the keyboard", async () => {
   await user.keyboard("{Backspace}");
   expect(listTitles()).toEqual(["Lose ten acknowledged writes"]);
   await user.keyboard("{ArrowDown}{Enter}");
-  await waitFor(() => expect(store.getState().lesson?.name).toBe("lose-ten"));
+  await waitFor(() => expect(store.getState().scenario?.name).toBe("lose-ten"));
 });
 
 it("says when a saved guess answers a question that the lesson no longer asks", async () => {

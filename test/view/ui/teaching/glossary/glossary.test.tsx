@@ -54,7 +54,7 @@ describe("a search for a topic without a lesson", () => {
     expect(catalog.getByRole("status")).toHaveTextContent("See the glossary below.");
     expect(catalog.getByRole("region", { name: "Glossary" })).toHaveTextContent("not simulated");
     await user.keyboard("{Enter}{Enter}");
-    await waitFor(() => expect(store.getState().lesson?.name).toBe("one-shoe-twice"));
+    await waitFor(() => expect(store.getState().scenario?.name).toBe("one-shoe-twice"));
   });
 
   it("names the nearest lesson in the palette, or says what to try", async () => {

@@ -52,8 +52,8 @@ it("aborts pending computations after an edit and when the editor closes", async
   const { user, store } = await openEditor({ planScenes });
   await waitFor(() => expect(asked.length).toBeGreaterThan(0));
   const before = asked.length;
-  const lesson = present(store.getState().ownLesson, "the lesson");
-  act(() => store.setState({ ownLesson: { ...lesson, inputs: { ...lesson.inputs } } }));
+  const lesson = present(store.getState().lessonDraft, "the lesson");
+  act(() => store.setState({ lessonDraft: { ...lesson, inputs: { ...lesson.inputs } } }));
   await waitFor(() => expect(asked.length).toBeGreaterThan(before));
   expect(asked.slice(0, before).map(({ isGivenUp }) => isGivenUp())).not.toContain(false);
   await user.keyboard("{Escape}");
@@ -150,21 +150,21 @@ it("lists the lesson in the catalog until its deletion is confirmed", async () =
   expect(loadStoredLessons()).toHaveLength(1);
   await user.click(within(catalog).getByRole("button", { name: "Really delete My lesson" }));
   expect(loadStoredLessons()).toHaveLength(0);
-  expect(store.getState().ownLesson).toBeUndefined();
+  expect(store.getState().lessonDraft).toBeUndefined();
 });
 
 it("adopts a diverged run only when the user confirms", async () => {
   const { user, store } = await openEditor();
   expect(screen.queryByRole("button", { name: "Use the current run" })).toBeNull();
   await user.keyboard("{Escape}");
-  const made = present(store.getState().ownLesson, "the lesson");
+  const made = present(store.getState().lessonDraft, "the lesson");
   const commands = [{ at: seconds(1), command: { kind: "heal" } }] as const;
-  act(() => store.setState({ ownLesson: { ...made, inputs: { ...made.inputs, commands } } }));
+  act(() => store.setState({ lessonDraft: { ...made, inputs: { ...made.inputs, commands } } }));
   await chooseFromMainMenu(user, "Run", "Edit my lesson…");
   const use = await screen.findByRole("button", { name: "Use the current run" });
-  expect(store.getState().ownLesson?.inputs.commands).toEqual(commands);
+  expect(store.getState().lessonDraft?.inputs.commands).toEqual(commands);
   await user.click(use);
-  expect(store.getState().ownLesson?.inputs.commands).toEqual([]);
+  expect(store.getState().lessonDraft?.inputs.commands).toEqual([]);
   await waitFor(() => expect(screen.queryByRole("button", { name: "Use the current run" })).toBeNull());
 });
 
@@ -185,5 +185,5 @@ it("previews the lesson and then returns to the editor", async () => {
   await user.click(leave);
   const again = await screen.findByRole("dialog", { name: "My lesson" });
   expect(field(again, "Sentence")).toHaveValue("r1 leads.");
-  expect(store.getState().lesson).toBeUndefined();
+  expect(store.getState().scenario).toBeUndefined();
 });

@@ -6,9 +6,9 @@ import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 
 it("highlights the restored replica in the backup diagram only after the reveal", async () => {
-  const lesson = lessonNamed("bad-delete");
-  const at = lesson.chapter.scenes.findIndex(({ ask }) => ask?.look !== undefined);
-  const { stopAt } = await lessonStops(lesson);
+  const scenario = lessonNamed("bad-delete");
+  const at = scenario.lesson.scenes.findIndex(({ ask }) => ask?.look !== undefined);
+  const { stopAt } = await lessonStops(scenario);
   const page = await createHeadlessPage();
   await vi.waitFor(() => expect(page.store.getState().replicas).toHaveLength(3));
   render(
@@ -17,8 +17,8 @@ it("highlights the restored replica in the backup diagram only after the reveal"
     </AppContext>,
   );
   const highlightsAt = async (step: "asking" | "answered") => {
-    const { course } = await stopAt(at, step);
-    act(() => page.store.setState({ lesson, course }));
+    const { lessonProgress } = await stopAt(at, step);
+    act(() => page.store.setState({ scenario, lessonProgress }));
     return screen.getAllByRole("listitem").map((replica) => replica.hasAttribute("data-looked"));
   };
   expect(await highlightsAt("asking")).toEqual([false, false, false]);

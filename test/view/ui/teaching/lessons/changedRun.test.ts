@@ -35,10 +35,10 @@ async function waitForStep(page: HeadlessPage, step: string, isChanged = false) 
 
 async function playToQuestion(name: string): Promise<HeadlessPage> {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
   onTestFinished(syncLessonWithRun(page));
-  await playLesson(page, lesson);
+  await playLesson(page, scenario);
   while (play(page)?.step !== "asking") {
     if (play(page)?.step === "coming") goToNextLessonStep(page);
     await vi.waitFor(() => expect(play(page)?.step).toMatch(/^(said|asking)$/));

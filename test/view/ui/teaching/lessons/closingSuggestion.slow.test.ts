@@ -18,10 +18,10 @@ import { initialLessonProgress, lessonNamed } from "../../../../support/lessonSt
 
 /** Clicks the suggestion, pauses, and returns the commands that the run accepted. */
 async function trySuggestion(name: string) {
-  const [page, lesson] = [await createHeadlessPage(), lessonNamed(name)];
-  const begun = await initialLessonProgress(lesson);
+  const [page, scenario] = [await createHeadlessPage(), lessonNamed(name)];
+  const begun = await initialLessonProgress(scenario);
   onTestFinished(syncLessonWithRun(page));
-  await playLesson(page, lesson, { ...begun, at: begun.plan.length - 1, step: "over" });
+  await playLesson(page, scenario, { ...begun, sceneIndex: begun.plan.length - 1, step: "over" });
   await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("over"));
   await tryLessonSuggestion(page);
   await page.session.pause();
@@ -32,7 +32,7 @@ async function trySuggestion(name: string) {
 /** One suggestion starts at the end of its lesson, and the other uses a command for sharded clusters. */
 const QUICK_CASES = ["never-starts", "again/one-dead-machine"];
 const all = lessonNames.flatMap((name) => [name, `again/${name}`]);
-const stepOf = (name: string) => lessonNamed(name).chapter.facts.firstStep ?? [];
+const stepOf = (name: string) => lessonNamed(name).lesson.facts.firstStep ?? [];
 const lessons = isLongSuite ? all.filter((name) => stepOf(name).length > 0) : QUICK_CASES;
 
 it.each(lessons)("accepts the commands suggested at the end of %s", async (name) => {
@@ -49,7 +49,7 @@ it("a fifth replica keeps every write succeeding after the second crash", async 
 
 it.each(["with", "without"])("D isolates exactly one machine of a sharded cluster %s a lesson", async (lesson) => {
   const { page } = await trySuggestion("again/one-dead-machine");
-  if (lesson === "without") page.store.setState({ lesson: undefined });
+  if (lesson === "without") page.store.setState({ scenario: undefined });
   // Earlier frames belong to the default run, where D would isolate a replica.
   const struck = await vi.waitUntil(
     () => isShardOverview(getLatestState(page)) && getFaultTarget(getLatestState(page)),

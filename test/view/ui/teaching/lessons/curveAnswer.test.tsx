@@ -18,8 +18,8 @@ import { Shortcuts } from "../../../../support/Shortcuts.tsx";
 
 /** Opens the lag lesson at its question. Between 6 s and 14 s, r3's lag rises to 6 s and then falls from 12 s. */
 async function asking() {
-  const lesson = loadBuiltInLesson("six-seconds");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("six-seconds");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   const page = await renderPart(<LessonPlayer />, { beside: <Shortcuts /> });
   const curve = [0, 2, 4, 6, 0];
   const plan = [
@@ -27,8 +27,12 @@ async function asking() {
     { at: seconds(6), answer: { reveal: seconds(14), value: 6, curve, provided: [0] } },
     { at: seconds(14.8), answer: undefined },
   ];
-  const course: LessonProgress = { ...createLessonProgress(lesson.chapter, plan), at: 1, step: "asking" };
-  await act(async () => page.store.setState({ lesson, course }));
+  const lessonProgress: LessonProgress = {
+    ...createLessonProgress(scenario.lesson, plan),
+    sceneIndex: 1,
+    step: "asking",
+  };
+  await act(async () => page.store.setState({ scenario, lessonProgress }));
   const play = () => present(selectLessonProgress(page.store.getState()), "the chapter that is played");
   return { ...page, play };
 }
@@ -51,7 +55,9 @@ it("accepts a curve drawn with the keyboard, but not an empty one", async () => 
 
 it("describes the largest error after the reveal", async () => {
   const { store, play } = await asking();
-  await act(async () => store.setState({ course: { ...submitGuess(play(), [0, 1, 2, 2, 2]), step: "answered" } }));
+  await act(async () =>
+    store.setState({ lessonProgress: { ...submitGuess(play(), [0, 1, 2, 2, 2]), step: "answered" } }),
+  );
   expect(screen.queryByRole("slider", { name: /^At / })).toBeNull();
   const words = "At 12.0 s it was 4.0 s higher than you drew.";
   expect(await screen.findByRole("img", { name: words })).toBeVisible();

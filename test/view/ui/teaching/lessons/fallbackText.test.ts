@@ -5,14 +5,14 @@ import { loadBuiltInLesson } from "../../../../../src/view/ui/teaching/lessons/b
 import { describeLessonStep } from "../../../../../src/view/ui/teaching/lessons/LessonNarration.tsx";
 
 it("shows fallback text at every step of a lesson that has no text", () => {
-  const lesson = loadBuiltInLesson("who-leads");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  const { facts, scenes, until } = lesson.chapter;
+  const scenario = loadBuiltInLesson("who-leads");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  const { facts, scenes, until } = scenario.lesson;
   const bare = scenes.map((scene) => ({ ...scene, say: "", ask: undefined }));
-  const chapter = { facts: { ...facts, question: "", takeHome: "", tryThis: "" }, scenes: bare, until };
+  const lesson = { facts: { ...facts, question: "", takeHome: "", tryThis: "" }, scenes: bare, until };
   const plan = scenes.map(() => ({ at: until, answer: undefined }));
   for (const step of LESSON_PHASES) {
-    const { title, more } = describeLessonStep({ ...createLessonProgress(chapter, plan), step });
+    const { title, more } = describeLessonStep({ ...createLessonProgress(lesson, plan), step });
     expect(title, step).not.toBe("");
     expect(`${title} ${more}`, step).not.toMatch(/written|Try this/);
   }

@@ -27,9 +27,9 @@ it("restores the search text of a lesson saved without it", () => {
     picture: undefined,
     branch: undefined,
     branches: [],
-    chapter: { ...today.chapter, title: today.title },
+    chapter: { ...today.lesson, title: today.title },
     scene: { at: 0, step: "stop", guesses: [] },
   });
   expect(wordsIn(today.inputs.commands)).toContain("silence on the plane");
-  expect(wordsIn(left?.lesson.inputs.commands)).toEqual(wordsIn(today.inputs.commands));
+  expect(wordsIn(left?.scenario.inputs.commands)).toEqual(wordsIn(today.inputs.commands));
 });

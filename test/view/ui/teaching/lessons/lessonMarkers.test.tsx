@@ -56,23 +56,23 @@ const serversIn = (text: string): readonly string[] => [...new Set(text.match(/\
 const clientsIn = (text: string): readonly string[] => [...new Set(text.match(/\bc\d\b/g))];
 
 /** Returns a function that shows one step of the lesson. */
-async function renderLessonStage(lesson: LoadedLesson) {
-  const { stopAt } = await lessonStops(lesson);
+async function renderLessonStage(scenario: LoadedLesson) {
+  const { stopAt } = await lessonStops(scenario);
   const { frame: first } = await stopAt(0, "said");
   const { store, emit } = await renderPart(<Stage />, { frame: first, shows: "plain" });
   return async (at: number, step: LessonPhase) => {
-    const { course, frame } = await stopAt(at, step);
-    act(() => store.setState({ lesson, course }));
+    const { lessonProgress, frame } = await stopAt(at, step);
+    act(() => store.setState({ scenario, lessonProgress }));
     await emit(frame);
-    return course;
+    return lessonProgress;
   };
 }
 
 /** For each question, collects any clues shown before the vote and the highlight shown after it. */
-async function marksOfCluster(lesson: LoadedLesson) {
-  const show = await renderLessonStage(lesson);
+async function marksOfCluster(scenario: LoadedLesson) {
+  const show = await renderLessonStage(scenario);
   const found = [];
-  for (const [at, { ask, picture }] of lesson.chapter.scenes.entries()) {
+  for (const [at, { ask, picture }] of scenario.lesson.scenes.entries()) {
     if (ask === undefined) continue;
     const asking = await show(at, "asking");
     const [signs, ringed] = [readReplicaLabels(), getHighlightedMember(asking)];
@@ -88,7 +88,7 @@ async function marksOfCluster(lesson: LoadedLesson) {
     if (picture !== "map" && !isCharted)
       await waitFor(() => expect(document.querySelector(".lesson-highlight[data-shows]")).not.toBeNull());
     const marked = getHighlightedMember(answered);
-    const hasSearch = findStepSearch({ lesson }, answered) !== undefined;
+    const hasSearch = findStepSearch({ scenario }, answered) !== undefined;
     found.push({
       ask,
       // A history has rows for clients, and shows no replicas.
@@ -120,10 +120,10 @@ it.each(isLongSuite ? lessonNames.filter((name) => lessonNamed(name).inputs.conf
 );
 
 it("detects a question whose answer is already visible on the stage", async () => {
-  const lesson = lessonNamed("kept-letter");
-  const scenes = lesson.chapter.scenes.map((scene) =>
+  const scenario = lessonNamed("kept-letter");
+  const scenes = scenario.lesson.scenes.map((scene) =>
     scene.ask === undefined ? scene : { ...scene, at: seconds(5.9), say: "r3 is about to restart." },
   );
-  const [late] = await marksOfCluster({ ...lesson, chapter: { ...lesson.chapter, scenes } });
+  const [late] = await marksOfCluster({ ...scenario, lesson: { ...scenario.lesson, scenes } });
   expect(late?.early).toContain("r1 hints");
 });

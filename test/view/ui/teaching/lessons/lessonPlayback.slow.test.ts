@@ -23,11 +23,11 @@ import { createHeadlessPage, fastClock, type HeadlessPage } from "../../../../su
 
 async function begun(): Promise<HeadlessPage> {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson("who-leads");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("who-leads");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   onTestFinished(syncLessonWithRun(page));
-  const scenes = lesson.chapter.scenes.map((scene) => ({ ...scene, speed: 100 }));
-  await playLesson(page, { ...lesson, speed: 100, chapter: { ...lesson.chapter, scenes } });
+  const scenes = scenario.lesson.scenes.map((scene) => ({ ...scene, speed: 100 }));
+  await playLesson(page, { ...scenario, speed: 100, lesson: { ...scenario.lesson, scenes } });
   return page;
 }
 
@@ -36,7 +36,7 @@ async function waitForStep({ store }: HeadlessPage, scene: number, step: LessonP
   return await vi.waitFor(() => {
     const state = store.getState();
     const progress = selectLessonProgress(state);
-    expect(progress).toMatchObject({ at: scene, step });
+    expect(progress).toMatchObject({ sceneIndex: scene, step });
     expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
     return progress;
   });
@@ -45,7 +45,7 @@ async function waitForStep({ store }: HeadlessPage, scene: number, step: LessonP
 it("narrates, asks, reveals the answer and ends with the takeaway", async () => {
   const page = await begun();
   const first = await waitForStep(page, 0, "said");
-  const asked = first?.chapter.scenes.findIndex(({ ask }) => ask !== undefined) ?? 0;
+  const asked = first?.lesson.scenes.findIndex(({ ask }) => ask !== undefined) ?? 0;
   for (let scene = 0; scene < asked; scene += 1) {
     const progress = await waitForStep(page, scene, "said");
     expect(progress && getCurrentScene(progress)?.ask).toBeUndefined();
@@ -64,7 +64,7 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   answerLessonQuestion(page, 2);
   const answered = await waitForStep(page, asked, "answered");
   await performAction(actionById("view-compare"), page);
-  expect(page.store.getState().picture).toBe("compare");
+  expect(page.store.getState().view).toBe("compare");
   expect(answered?.guesses[asked]).toBe(2);
   const truth = answered && getSceneAnswer(answered);
   expect(currentLeader(page.store.getState().replicas)?.replicaId).toBe(truth?.value);
@@ -82,13 +82,13 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
 
 it("rewinds when the next scene is earlier than the current one", async () => {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson("who-leads");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("who-leads");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   onTestFinished(syncLessonWithRun(page));
-  const [scene] = lesson.chapter.scenes;
+  const [scene] = scenario.lesson.scenes;
   if (scene === undefined) throw new Error("It has no scene.");
   const scenes = [seconds(6), seconds(3)].map((at) => ({ ...scene, at, speed: 100 }));
-  await playLesson(page, { ...lesson, speed: 100, chapter: { ...lesson.chapter, scenes } });
+  await playLesson(page, { ...scenario, speed: 100, lesson: { ...scenario.lesson, scenes } });
   await waitForStep(page, 0, "said");
   goToNextLessonStep(page);
   await waitForStep(page, 1, "said");
@@ -107,8 +107,8 @@ it("seeks to the stop only once, however often Next is pressed", async () => {
 
 it("stops at the first scene even if the run has passed it since the last frame", async () => {
   const page = await createHeadlessPage(fastClock);
-  const lesson = loadBuiltInLesson("one-write");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("one-write");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   const hold = page.session.hold.bind(page.session);
   vi.spyOn(page.session, "hold").mockImplementationOnce(async (at) => {
     const early = { ...(await page.session.pull()), virtualNow: seconds(0.1), playing: true };
@@ -116,8 +116,8 @@ it("stops at the first scene even if the run has passed it since the last frame"
     vi.spyOn(page.frames, "latest", "get").mockReturnValueOnce(early).mockReturnValueOnce(early);
     await hold(at);
   });
-  await playLesson(page, lesson);
-  expect(selectLessonProgress(page.store.getState())?.at).toBe(0);
+  await playLesson(page, scenario);
+  expect(selectLessonProgress(page.store.getState())?.sceneIndex).toBe(0);
   await vi.waitFor(async () => {
     expect(await page.session.pull()).toMatchObject({ playing: false, virtualNow: seconds(1) });
   });

@@ -11,16 +11,16 @@ import { Shortcuts } from "../../../../support/Shortcuts.tsx";
 
 it("handles B and digits in a lesson only while single-key shortcuts are enabled", async () => {
   const { store, user } = await renderPart(<LessonPlayer />, { beside: <Shortcuts /> });
-  const lesson = lessonNamed("who-leads");
-  const { scenes } = lesson.chapter;
+  const scenario = lessonNamed("who-leads");
+  const { scenes } = scenario.lesson;
   const plan = scenes.map(() => ({ at: ZERO, answer: { reveal: ZERO, value: 3, curve: [], provided: [] } }));
   const at = scenes.findIndex(({ ask }) => ask !== undefined);
-  const course = { ...createLessonProgress(lesson.chapter, plan), at, step: "asking" as const };
-  act(() => store.setState({ lesson, course, singleKeys: false }));
+  const lessonProgress = { ...createLessonProgress(scenario.lesson, plan), sceneIndex: at, step: "asking" as const };
+  act(() => store.setState({ scenario, lessonProgress, hasSingleKeyShortcuts: false }));
   await screen.findByRole("button", { name: /nobody/ });
   await user.keyboard("b2");
-  expect(selectLessonProgress(store.getState())).toBe(course);
-  act(() => store.setState({ singleKeys: true }));
+  expect(selectLessonProgress(store.getState())).toBe(lessonProgress);
+  act(() => store.setState({ hasSingleKeyShortcuts: true }));
   await user.keyboard("2");
   expect(selectLessonProgress(store.getState())?.guesses[at]).toBe(2);
 });

@@ -10,20 +10,20 @@ import { LessonSearchResults } from "../../../../../src/view/ui/teaching/lessons
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
-const lesson = lessonNamed("write-meets-read");
-const question = present(lesson.chapter.scenes[1]?.ask, "the first question");
+const scenario = lessonNamed("write-meets-read");
+const question = present(scenario.lesson.scenes[1]?.ask, "the first question");
 
 it("shows the premise before the question", async () => {
-  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
+  const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "asking");
   const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
-  act(() => store.setState({ lesson, course }));
+  act(() => store.setState({ scenario, lessonProgress }));
   const heading = await screen.findByRole("heading", { name: question.words });
-  expect(heading.previousElementSibling).toHaveTextContent(getSceneSentence(course, 1));
+  expect(heading.previousElementSibling).toHaveTextContent(getSceneSentence(lessonProgress, 1));
 });
 
 it("lists the results that the client got with the dragged quorums", async () => {
-  const run = await lessonStops(lesson);
-  const { course, frame } = await run.stopAt(1, "answered");
+  const run = await lessonStops(scenario);
+  const { lessonProgress, frame } = await run.stopAt(1, "answered");
   const { store } = await renderPart(<LessonSearchResults />, { frame, shows: "plain" });
   const drag = present(question.drag, "the what-if question");
   for (const [quorums, tag] of [
@@ -32,7 +32,7 @@ it("lists the results that the client got with the dragged quorums", async () =>
     [[3, 3], "TH"],
   ] as const) {
     const choice = drag.numbers.map(({ values }, index) => values.indexOf(quorums[index] ?? 0));
-    const inputs = buildWhatIfInputs(lesson.inputs, drag, choice, lesson.chapter.until);
+    const inputs = buildWhatIfInputs(scenario.inputs, drag, choice, scenario.lesson.until);
     await run.session.preparePreview(quorums.join(), inputs, seconds(3));
     await run.session.showPreview(quorums.join());
     const { preview, searches } = await run.session.pull();
@@ -40,8 +40,8 @@ it("lists the results that the client got with the dragged quorums", async () =>
     const outcomes = {
       [quorums.join()]: { at: seconds(3), values: [], span: { from: seconds(2), to: seconds(3), limit: 1 } },
     };
-    const dragging = { id: 1, drag, start: choice, chosen: choice, before: choice, marked: 0, outcomes };
-    act(() => store.setState({ lesson, course, presents: true, dragging, preview, searches }));
+    const whatIf = { id: 1, question: drag, start: choice, chosen: choice, before: choice, marked: 0, outcomes };
+    act(() => store.setState({ scenario, lessonProgress, isPresenting: true, whatIf, preview, searches }));
     expect(screen.getByText("Red trail shoe").tagName).toBe(tag);
   }
 });

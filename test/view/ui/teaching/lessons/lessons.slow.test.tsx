@@ -63,23 +63,25 @@ describe("the lessons", () => {
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));
     await user.click(await screen.findByLabelText("Start: Data loss after failover"));
-    const lesson = twoAm();
-    expect(session.opened.at(-1)).toEqual({ inputs: lesson.inputs, at: lesson.at });
+    const scenario = twoAm();
+    expect(session.opened.at(-1)).toEqual({ inputs: scenario.inputs, at: scenario.at });
     act(() => services.store.getState().dismissNotice());
-    const title = await screen.findByRole("button", { name: lesson.title });
+    const title = await screen.findByRole("button", { name: scenario.title });
     await user.click(title);
-    expect(screen.getByText(lesson.about)).toBeDefined();
+    expect(screen.getByText(scenario.about)).toBeDefined();
   });
 
   it("ignore Enter and digits while a lesson is loading, even after the last lesson", async () => {
     const { user, store } = await renderApp({ shows: "plain", planScenes: () => new Promise(() => undefined) });
-    const lesson = lessonNamed(present(lessonNames.at(-1), "a chapter"));
-    act(() => store.setState({ lesson, course: { ...createLessonProgress(lesson.chapter, []), step: "over" } }));
+    const scenario = lessonNamed(present(lessonNames.at(-1), "a chapter"));
+    act(() =>
+      store.setState({ scenario, lessonProgress: { ...createLessonProgress(scenario.lesson, []), step: "over" } }),
+    );
     await user.click(await screen.findByText("All lessons"));
     await waitFor(() => expect(document.activeElement).toHaveTextContent(/^Start$/));
     await user.keyboard("{Enter}");
     await user.keyboard("{Enter}");
-    expect(store.getState().opensLesson?.name).toBe(lessonNames[0]);
+    expect(store.getState().loadingScenario?.name).toBe(lessonNames[0]);
     expect(store.getState().dialog).toBeUndefined();
     const { selection } = store.getState();
     await user.keyboard("2");
@@ -104,29 +106,29 @@ describe("the lessons", () => {
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));
     await user.click(await screen.findByLabelText("Present: Partitions and split brain"));
-    const { presents, opensLesson, lesson } = services.store.getState();
-    expect(presents).toBe(true);
-    expect((opensLesson ?? lesson)?.name).toBe("who-can-save");
+    const { isPresenting, loadingScenario, scenario } = services.store.getState();
+    expect(isPresenting).toBe(true);
+    expect((loadingScenario ?? scenario)?.name).toBe("who-can-save");
     expect(screen.queryByRole("dialog", { name: "Lessons" })).toBeNull();
   });
 
   it("restart with their script, and restore the previous run on undo", async () => {
     const { session, services } = await renderApp();
     const before = await session.inputs();
-    const lesson = twoAm();
-    await act(() => startLesson(services, lesson));
+    const scenario = twoAm();
+    await act(() => startLesson(services, scenario));
     await act(() => restartRun(services));
-    expect(session.opened.at(-1)).toEqual({ inputs: lesson.inputs, at: lesson.at });
+    expect(session.opened.at(-1)).toEqual({ inputs: scenario.inputs, at: scenario.at });
     await act(() => undoRun(services));
     await act(() => undoRun(services));
     expect(session.opened.at(-1)).toEqual(before);
-    expect(services.store.getState().lesson).toBeUndefined();
+    expect(services.store.getState().scenario).toBeUndefined();
   });
 
   it("open from URL parameters, with errors for invalid values", () => {
     expect(parseUrlQuery("")).toBeUndefined();
     expect(parseUrlQuery("?scenario=two-am&seed=7")).toMatchObject({
-      lesson: { name: "two-am", inputs: { config: { seed: 7 } } },
+      scenario: { name: "two-am", inputs: { config: { seed: 7 } } },
     });
     expect(parseUrlQuery("?scenario=two-pm")).toMatchObject({
       problem: expect.stringContaining("There is no scenario “two-pm”"),

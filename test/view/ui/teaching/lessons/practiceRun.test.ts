@@ -19,16 +19,16 @@ import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 it("asks about another run, then resumes the lesson at its next scene", async () => {
   const page = await createHeadlessPage();
   onTestFinished(syncLessonWithRun(page));
-  const lesson = loadBuiltInLesson("one-write");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("one-write");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   const play = () => selectLessonProgress(page.store.getState());
   const stands = (expected: object) => vi.waitFor(() => expect(play()).toMatchObject(expected));
-  await playLesson(page, lesson, { at: 1, step: "answered", guesses: [undefined, 2] });
+  await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
   await stands({ at: 1, step: "answered" });
   const before = play();
 
   await askAboutAnotherRun(page);
-  await vi.waitFor(() => expect(page.store.getState().lesson?.name).toBe("again/one-write"));
+  await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
   goToNextLessonStep(page);
   await stands({ at: 0, step: "asking" });
   answerLessonQuestion(page, 0);
@@ -52,5 +52,5 @@ it("asks about another run, then resumes the lesson at its next scene", async ()
 
   goToNextLessonStep(page);
   await stands({ at: 2, step: "said", guesses: [undefined, 2, undefined] });
-  expect(page.store.getState().lesson?.name).toBe("one-write");
+  expect(page.store.getState().scenario?.name).toBe("one-write");
 });

@@ -36,10 +36,10 @@ const play = ({ store }: HeadlessPage) => selectLessonProgress(store.getState())
 /** Plays a lesson until it first reaches the `wanted` step. */
 async function playedTo(name: string, wanted: "asking" | "over"): Promise<HeadlessPage> {
   const page = await createHeadlessPage(fastClock);
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
   onTestFinished(syncLessonWithRun(page));
-  await playLesson(page, lesson);
+  await playLesson(page, scenario);
   while (play(page)?.step !== wanted) {
     const step = play(page)?.step;
     if (step === "asking") answerLessonQuestion(page, undefined);
@@ -53,7 +53,7 @@ const leaders = ({ store }: HeadlessPage) => store.getState().lanes.leaderships.
 
 it("performs the closing suggestion, then returns to the lesson", async () => {
   const page = await playedTo("who-leads", "over");
-  const tryThis = play(page)?.chapter.facts.tryThis;
+  const tryThis = play(page)?.lesson.facts.tryThis;
   await tryLessonSuggestion(page);
   expect(play(page)).toBeUndefined();
   expect(getOpenSandbox(page.store.getState())?.about).toBe(tryThis);
@@ -87,7 +87,7 @@ it("blocks fault shortcuts during a question, and allows them after X", async ()
 it("starts idle clients writing, and shows the lesson again only once its run is back at the stop", async () => {
   const page = await playedTo("one-write", "over");
   const { session, store } = page;
-  const own = store.getState().lesson?.inputs;
+  const own = store.getState().scenario?.inputs;
   await openSandbox(page);
   onTestFinished(playOnFirstCommand(page));
   expect(areClientsIdle({ ...store.getState(), virtualNow: ZERO })).toBe(false);
@@ -122,9 +122,9 @@ it("blocks fault shortcuts while returning to the lesson", async () => {
 });
 
 it("hides a scene's metric until the view state has reached the scene", async () => {
-  const lesson = lessonNamed("forty-orders");
-  const course = { ...(await initialLessonProgress(lesson)), at: 3, step: "said" as const };
-  const state = { ...createViewStore().getState(), lesson, course };
+  const scenario = lessonNamed("forty-orders");
+  const lessonProgress = { ...(await initialLessonProgress(scenario)), sceneIndex: 3, step: "said" as const };
+  const state = { ...createViewStore().getState(), scenario, lessonProgress };
   const figureUpTo = (end: number) =>
     getVisibleMetric({ ...state, travelled: { ...state.travelled, end: seconds(end) } });
   expect([figureUpTo(0.6), figureUpTo(11)?.of]).toEqual([undefined, "lost"]);
@@ -132,7 +132,7 @@ it("hides a scene's metric until the view state has reached the scene", async ()
 
 function trialsOf(page: HeadlessPage) {
   const left = play(page);
-  return left?.chapter.scenes[left.at]?.ask?.wrong?.flatMap(({ trial }) => trial ?? []) ?? [];
+  return left?.lesson.scenes[left.sceneIndex]?.ask?.wrong?.flatMap(({ trial }) => trial ?? []) ?? [];
 }
 
 it("plays out a wrong guess, describes the result and returns to the lesson", async () => {
@@ -142,7 +142,7 @@ it("plays out a wrong guess, describes the result and returns to the lesson", as
   const said = (at: number) =>
     vi.waitFor(() => {
       const now = play(page);
-      expect(now).toMatchObject({ at, step: "said" });
+      expect(now).toMatchObject({ sceneIndex: at, step: "said" });
       return now && describeLessonStep(now).title;
     });
   await tryGuess(page, trial);
@@ -153,7 +153,7 @@ it("plays out a wrong guess, describes the result and returns to the lesson", as
   expect(page.store.getState().config?.cluster.mode).toBe("synchronous");
   goToNextLessonStep(page);
   await vi.waitFor(() => {
-    expect(play(page)).toMatchObject({ chapter: asked?.chapter, step: "asking" });
+    expect(play(page)).toMatchObject({ lesson: asked?.lesson, step: "asking" });
     expect(page.store.getState().config?.cluster.mode).toBe("quorum");
   });
 });
@@ -175,7 +175,7 @@ it("tries a guess in the sandbox if the lesson does not describe its outcome", a
 it("finds the next lesson, and none after the last", () => {
   expect(lessonNames.map((name) => getLessonNameAfter(name))).toEqual([...lessonNames.slice(1), undefined]);
   expect(getLessonNameAfter("a lesson of one's own")).toBeUndefined();
-  expect(getNextLessonName({ lesson: undefined, followedLecture: undefined })).toBeUndefined();
+  expect(getNextLessonName({ scenario: undefined, followedLecture: undefined })).toBeUndefined();
 });
 
 it("finds the panel that a lesson's text mentions", () => {
@@ -195,7 +195,7 @@ it("plays every answer of the overload lesson at real speed", async () => {
   const rates = progress.plan.flatMap(({ at: from, answer }, at) =>
     answer === undefined || from === undefined
       ? []
-      : planPlaybackToStop({ ...progress, at, step: "watching" }, from, answer.reveal).rate,
+      : planPlaybackToStop({ ...progress, sceneIndex: at, step: "watching" }, from, answer.reveal).rate,
   );
   expect(rates).toEqual([1, 1, 1]);
 });

@@ -48,22 +48,22 @@ async function reloadPage(page: HeadlessPage): Promise<HeadlessPage> {
 it("resumes at a question and at its answer", async () => {
   const page = await createHeadlessPage();
   onTestFinished(syncLessonWithRun(page));
-  const lesson = loadBuiltInLesson("far-copy");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson, { at: 1, step: "coming", guesses: [] });
+  const scenario = loadBuiltInLesson("far-copy");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario, { sceneIndex: 1, step: "coming", guesses: [] });
   await waitForStep(page, { at: 1, step: "asking" });
 
   const asking = await reloadPage(page);
-  await waitForStep(asking, { at: 1, step: "asking", isChanged: false, chapter: lesson.chapter });
+  await waitForStep(asking, { at: 1, step: "asking", isChanged: false, lesson: scenario.lesson });
   expect(selectLessonProgress(asking.store.getState())?.plan).toEqual(
     selectLessonProgress(page.store.getState())?.plan,
   );
-  expect(asking.store.getState().lesson).toMatchObject({ name: "far-copy", title: lesson.title });
+  expect(asking.store.getState().scenario).toMatchObject({ name: "far-copy", title: scenario.title });
   // The question still holds the run.
   await asking.session.play();
   expect((await asking.session.pull()).playing).toBe(false);
 
-  await playLesson(asking, lesson, { at: 1, step: "answered", guesses: [undefined, 160] });
+  await playLesson(asking, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 160] });
   await waitForStep(asking, { step: "answered" });
   await tryCommand(asking, { kind: "setMode", mode: "synchronous" });
   await waitForStep(asking, { step: "answered", isChanged: true });
@@ -73,12 +73,12 @@ it("resumes at a question and at its answer", async () => {
 it("returns to the lesson from a practice run after a reload", async () => {
   const page = await createHeadlessPage();
   onTestFinished(syncLessonWithRun(page));
-  const lesson = loadBuiltInLesson("one-write");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson, { at: 1, step: "answered", guesses: [undefined, 2] });
+  const scenario = loadBuiltInLesson("one-write");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
   await waitForStep(page, { at: 1, step: "answered" });
   await askAboutAnotherRun(page);
-  await vi.waitFor(() => expect(page.store.getState().lesson?.name).toBe("again/one-write"));
+  await vi.waitFor(() => expect(page.store.getState().scenario?.name).toBe("again/one-write"));
   goToNextLessonStep(page);
   await waitForStep(page, { at: 0, step: "asking" });
 
@@ -89,20 +89,20 @@ it("returns to the lesson from a practice run after a reload", async () => {
   await waitForStep(next, { at: 0, step: "answered", guesses: [0] });
   goToNextLessonStep(next);
   await waitForStep(next, { at: 2, step: "said", guesses: [undefined, 2, undefined] });
-  expect(next.store.getState().lesson?.name).toBe("one-write");
+  expect(next.store.getState().scenario?.name).toBe("one-write");
 });
 
 it("returns to the lesson from its sandbox after a reload", async () => {
   const page = await createHeadlessPage();
   onTestFinished(syncLessonWithRun(page));
-  const lesson = loadBuiltInLesson("far-copy");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson, { at: 1, step: "over", guesses: [undefined, 160] });
+  const scenario = loadBuiltInLesson("far-copy");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario, { sceneIndex: 1, step: "over", guesses: [undefined, 160] });
   await vi.waitFor(() => expect(selectLessonProgress(page.store.getState())?.step).toBe("over"));
   await tryLessonSuggestion(page);
 
   const next = await reloadPage(page);
-  const { tryThis } = lesson.chapter.facts;
+  const { tryThis } = scenario.lesson.facts;
   await vi.waitFor(() => expect(getOpenSandbox(next.store.getState())).toMatchObject({ about: tryThis }));
   await leaveSandbox(next);
   await vi.waitFor(() => {
@@ -111,10 +111,10 @@ it("returns to the lesson from its sandbox after a reload", async () => {
 });
 
 it("translates the parent lesson's guesses only in a link that was saved with the reversed order of choices", () => {
-  const lesson = loadBuiltInLesson("again/leases-and-fencing");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("again/leases-and-fencing");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   const text = serializeRunDocument({
-    ...createPausedRunContent(lesson.inputs, lesson.at),
+    ...createPausedRunContent(scenario.inputs, scenario.at),
     within: { lesson: "leases-and-fencing", scene: { at: 4, step: "stop", guesses: [undefined, 0, undefined, 2] } },
   });
   const withGuesses = (first: number) => ({
@@ -126,23 +126,23 @@ it("translates the parent lesson's guesses only in a link that was saved with th
 
 it("saves a guess by today's order of choices, if the lesson came from a link with another order", async () => {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson("leases-and-fencing");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  const scenes = lesson.chapter.scenes.map((scene) =>
+  const scenario = loadBuiltInLesson("leases-and-fencing");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  const scenes = scenario.lesson.scenes.map((scene) =>
     scene.ask?.kind === "choose" ? { ...scene, ask: { ...scene.ask, choices: scene.ask.choices.toReversed() } } : scene,
   );
-  const chapter = { ...lesson.chapter, scenes };
-  const left = { ...createLessonProgress(chapter, []), guesses: [undefined, 0] };
-  const side = { ...lesson, within: { lesson: { ...lesson, chapter }, left } };
-  const state = { ...page.store.getState(), lesson: side, course: createLessonProgress(lesson.chapter, []) };
+  const lesson = { ...scenario.lesson, scenes };
+  const left = { ...createLessonProgress(lesson, []), guesses: [undefined, 0] };
+  const side = { ...scenario, suspendedLesson: { scenario: { ...scenario, lesson }, progress: left } };
+  const state = { ...page.store.getState(), scenario: side, lessonProgress: createLessonProgress(scenario.lesson, []) };
   expect(attachLessonProgress(await captureOpenRun(page), state).within?.scene.guesses).toEqual([undefined, 1]);
 });
 
 it("resumes from the answer to a retired question without giving its guess to the new question", async () => {
   const page = await createHeadlessPage();
   onTestFinished(syncLessonWithRun(page));
-  const lesson = loadBuiltInLesson("index-rebuild");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  await playLesson(page, lesson, { at: 1, step: "answered", guesses: [undefined, 2] });
+  const scenario = loadBuiltInLesson("index-rebuild");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  await playLesson(page, scenario, { sceneIndex: 1, step: "answered", guesses: [undefined, 2] });
   await waitForStep(page, { at: 1, step: "said", guesses: [undefined, 2, undefined, undefined] });
 });

@@ -10,30 +10,42 @@ import { renderPart } from "../../../../support/renderPart.tsx";
 it("shows the stage again when the next lesson needs it", async () => {
   const { store } = await renderPart(<LessonPlayer />);
   const open = async (name: string) => {
-    const lesson = loadBuiltInLesson(name);
-    if ("problem" in lesson) throw new Error(lesson.problem);
+    const scenario = loadBuiltInLesson(name);
+    if ("problem" in scenario) throw new Error(scenario.problem);
     // While a lesson loads, its panel is already mounted but no lesson is active.
-    await act(async () => store.setState({ lesson: undefined, course: undefined, opensLesson: lesson }));
     await act(async () =>
-      store.setState({ lesson, course: createLessonProgress(lesson.chapter, []), opensLesson: undefined }),
+      store.setState({ scenario: undefined, lessonProgress: undefined, loadingScenario: scenario }),
+    );
+    await act(async () =>
+      store.setState({
+        scenario,
+        lessonProgress: createLessonProgress(scenario.lesson, []),
+        loadingScenario: undefined,
+      }),
     );
   };
   await open("what-is-an-embedding");
-  expect(store.getState().picture).toBe("map");
+  expect(store.getState().view).toBe("map");
   await open("just-saved");
-  expect(store.getState().picture).toBe("stage");
+  expect(store.getState().view).toBe("stage");
 });
 
 it("follows only the product of a scene on the stage, whatever the user followed before", async () => {
   const { store } = await renderPart(<LessonPlayer />);
-  const lesson = loadBuiltInLesson("new-then-old");
-  if ("problem" in lesson) throw new Error(lesson.problem);
+  const scenario = loadBuiltInLesson("new-then-old");
+  if ("problem" in scenario) throw new Error(scenario.problem);
   const before = { ...store.getState(), chosenItem: "p-001", isFollowing: true };
-  const progress = createLessonProgress(lesson.chapter, []);
+  const progress = createLessonProgress(scenario.lesson, []);
   // The first scene names no product, and the third shows a history.
-  const followed = [0, 1, 2].map((at) => selectFollowedId({ ...before, lesson, course: { ...progress, at } }));
+  const followed = [0, 1, 2].map((at) =>
+    selectFollowedId({ ...before, scenario, lessonProgress: { ...progress, sceneIndex: at } }),
+  );
   expect(followed).toEqual([undefined, "p-082", undefined]);
-  const sandbox = { ...lesson, chapter: undefined, within: { lesson, left: { ...progress, at: 1 } } };
-  expect(selectFollowedId({ ...before, lesson: sandbox })).toBe("p-001");
-  expect(selectFollowedId({ ...before, lesson: sandbox, isFollowing: false })).toBe("p-082");
+  const sandbox = {
+    ...scenario,
+    lesson: undefined,
+    suspendedLesson: { scenario, progress: { ...progress, sceneIndex: 1 } },
+  };
+  expect(selectFollowedId({ ...before, scenario: sandbox })).toBe("p-001");
+  expect(selectFollowedId({ ...before, scenario: sandbox, isFollowing: false })).toBe("p-082");
 });

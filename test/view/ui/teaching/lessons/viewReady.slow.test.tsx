@@ -13,9 +13,9 @@ import { renderApp } from "../../../../support/renderApp.tsx";
 
 it("shows the answer once the results have loaded, then marks the missing product", async () => {
   mockDesktopViewport();
-  const lesson = lessonNamed("just-saved");
-  const run = await lessonStops(lesson);
-  const { course, frame } = await run.stopAt(1, "answered");
+  const scenario = lessonNamed("just-saved");
+  const run = await lessonStops(scenario);
+  const { lessonProgress, frame } = await run.stopAt(1, "answered");
   const { store, session, services } = await renderApp({ frame, shows: "plain" });
   let answer = () => {};
   const isAnswered = new Promise<void>((resolve) => {
@@ -23,11 +23,11 @@ it("shows the answer once the results have loaded, then marks the missing produc
   });
   const ask: QueryRun = (kind, ...asked) => isAnswered.then(() => run.session.ask(kind, ...asked));
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ lesson, course }));
+  act(() => store.setState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Watch.")).toBeVisible();
   act(() => goToNextLessonStep(services));
-  expect(selectLessonProgress(store.getState())).toBe(course);
+  expect(selectLessonProgress(store.getState())).toBe(lessonProgress);
   answer();
   expect(await band.findByText(/^No\. It returns/)).toBeVisible();
   const shop = within(screen.getByRole("region", { name: "Search panel" }));
@@ -38,13 +38,13 @@ it("shows the answer once the results have loaded, then marks the missing produc
 
 it("lists the results beside a cluster with regions, which the search panel would rearrange", async () => {
   mockDesktopViewport();
-  const lesson = lessonNamed("one-shoe-twice");
-  const run = await lessonStops(lesson);
-  const { course, frame } = await run.stopAt(1, "answered");
+  const scenario = lessonNamed("one-shoe-twice");
+  const run = await lessonStops(scenario);
+  const { lessonProgress, frame } = await run.stopAt(1, "answered");
   const { store, session } = await renderApp({ frame, shows: "plain" });
   const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ lesson, course }));
+  act(() => store.setState({ scenario, lessonProgress }));
   const band = within(await screen.findByRole("region", { name: "Lesson" }));
   expect(await band.findByText("Snowdrift winter boot")).toBeVisible();
   expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
@@ -52,13 +52,13 @@ it("lists the results beside a cluster with regions, which the search panel woul
 
 it("withholds the results of the user's own search before the guess", async () => {
   mockDesktopViewport();
-  const lesson = lessonNamed("just-saved");
-  const run = await lessonStops(lesson);
-  const { course, frame } = await run.stopAt(1, "asking");
+  const scenario = lessonNamed("just-saved");
+  const run = await lessonStops(scenario);
+  const { lessonProgress, frame } = await run.stopAt(1, "asking");
   const { store, session, services } = await renderApp({ frame, shows: "plain" });
   const ask: QueryRun = (kind, ...asked) => run.session.ask(kind, ...asked);
   vi.spyOn(session, "ask").mockImplementation(ask);
-  act(() => store.setState({ lesson, course }));
+  act(() => store.setState({ scenario, lessonProgress }));
   await screen.findByRole("region", { name: "Lesson" });
   await act(() => openSearch(services));
   await act(() => setTextQuery(services, "red shoe for trail running"));
@@ -66,19 +66,19 @@ it("withholds the results of the user's own search before the guess", async () =
   expect(await panel.findByText(/^Results could give away an answer/)).toHaveFocus();
   for (const role of ["tab", "listitem", "textbox"]) expect(panel.queryByRole(role)).toBeNull();
   expect(panel.queryByRole("button", { name: /^(Ranks|Send)/ })).toBeNull();
-  act(() => store.setState({ course: { ...course, step: "answered" } }));
+  act(() => store.setState({ lessonProgress: { ...lessonProgress, step: "answered" } }));
   expect(await panel.findByRole("list", { name: "Results" })).toBeVisible();
 });
 
 it("closes the presenter's own search when a lesson starts", async () => {
   mockDesktopViewport();
-  const lesson = lessonNamed("just-saved");
-  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "asking");
+  const scenario = lessonNamed("just-saved");
+  const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "asking");
   const { store, services, user } = await renderApp({ frame, shows: "plain" });
   await user.keyboard("f");
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
   await act(() => openSearch(services));
   await screen.findByRole("region", { name: "Search panel" });
-  act(() => store.setState({ lesson, course }));
+  act(() => store.setState({ scenario, lessonProgress }));
   expect(screen.queryByRole("region", { name: "Search panel" })).toBeNull();
 });

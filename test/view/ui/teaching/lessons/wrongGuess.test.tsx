@@ -9,15 +9,15 @@ import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
-const lesson = lessonNamed("one-write");
-const question = present(lesson.chapter.scenes[1]?.ask, "the question");
+const scenario = lessonNamed("one-write");
+const question = present(scenario.lesson.scenes[1]?.ask, "the question");
 const WRONG_GUESS = 2;
 
 async function renderWrongGuess() {
-  const { course, frame } = await (await lessonStops(lesson)).stopAt(1, "answered");
-  const truth = present(course.plan[1]?.answer, "the answer");
+  const { lessonProgress, frame } = await (await lessonStops(scenario)).stopAt(1, "answered");
+  const truth = present(lessonProgress.plan[1]?.answer, "the answer");
   const { store } = await renderPart(<LessonPlayer />, { frame, shows: "plain" });
-  act(() => store.setState({ lesson, course: { ...course, guesses: [undefined, WRONG_GUESS] } }));
+  act(() => store.setState({ scenario, lessonProgress: { ...lessonProgress, guesses: [undefined, WRONG_GUESS] } }));
   await screen.findByText("Your guess: three");
   return { store, truth, reason: present(explainWrongGuess(question, truth, WRONG_GUESS), "the reason") };
 }

@@ -11,19 +11,19 @@ import { handlePresenterInput } from "../../../../../src/view/ui/teaching/presen
 import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 import { initialLessonProgress, lessonNamed } from "../../../../support/lessonStops.ts";
 
-const lecture = "lecture-1";
-if (!isLectureId(lecture)) throw new Error("That should be an id.");
-const begun = { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined };
+const id = "lecture-1";
+if (!isLectureId(id)) throw new Error("That should be an id.");
+const begun = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined };
 
 /** Returns the view state after the question in a lesson's second scene has been revealed. */
 async function answered(name: string, first: VoteCounts, second?: VoteCounts) {
-  const lesson = lessonNamed(name);
-  const course = { ...(await initialLessonProgress(lesson)), at: 1, step: "answered" as const };
-  const presenting = {
+  const scenario = lessonNamed(name);
+  const lessonProgress = { ...(await initialLessonProgress(scenario)), sceneIndex: 1, step: "answered" as const };
+  const lecture = {
     ...begun,
     votes: { [`${name} 1`]: { first, second, talkingSince: undefined, isExplained: true } },
   };
-  return { ...createViewStore().getState(), lesson, course, presenting };
+  return { ...createViewStore().getState(), scenario, lessonProgress, lecture };
 }
 
 it.each([
@@ -47,10 +47,10 @@ it("explains nothing if nobody was wrong, or before the answer and its view are 
   const none = { refutation: "", trial: "" };
   expect(buildLectureView(await answered("one-write", [0, 70, 0]))).toMatchObject(none);
   const state = await answered("one-write", [5, 13, 55]);
-  const asking = { ...state, course: { ...state.course, step: "asking" as const } };
+  const asking = { ...state, lessonProgress: { ...state.lessonProgress, step: "asking" as const } };
   expect(buildLectureView(asking)).toMatchObject(none);
   expect(resolvePresenterAction(asking, "try")).toBe("wait");
-  expect(buildLectureView({ ...state, awaitsPicture: true })).toMatchObject({ ...none, more: "Watch." });
+  expect(buildLectureView({ ...state, isAwaitingView: true })).toMatchObject({ ...none, more: "Watch." });
 });
 
 it("shows the explanation only to the lecturer if no votes were counted", async () => {
@@ -63,8 +63,8 @@ it("shows the explanation only to the lecturer if no votes were counted", async 
 
 it("gives the explanation its own step, which keeps the main explanation and which Back undoes", async () => {
   const page = await createHeadlessPage();
-  const { lesson, course, presenting } = await answered("one-write", [5, 60, 9]);
-  page.store.setState({ lesson, course, presenting });
+  const { scenario, lessonProgress, lecture } = await answered("one-write", [5, 60, 9]);
+  page.store.setState({ scenario, lessonProgress, lecture });
   const explained = buildLectureView(page.store.getState());
   handlePresenterInput(page, "back");
   expect(buildLectureView(page.store.getState())).toMatchObject({

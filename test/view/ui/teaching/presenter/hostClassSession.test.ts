@@ -13,20 +13,20 @@ import { lessonNamed } from "../../../../support/lessonStops.ts";
 
 /** Hosts a class session paused at an exercise. `told` returns the exercises sent so far. */
 async function hostExercise() {
-  const [services, lecture] = [await createHeadlessPage(), "a-lecture"];
-  if (!isLectureId(lecture)) throw new Error("This is no id of a lecture.");
-  await playLesson(services, lessonNamed("one-press"), { at: 1, step: "said", guesses: [] });
+  const [services, id] = [await createHeadlessPage(), "a-lecture"];
+  if (!isLectureId(id)) throw new Error("This is no id of a lecture.");
+  await playLesson(services, lessonNamed("one-press"), { sceneIndex: 1, step: "said", guesses: [] });
   const classSession = { connection: "open", addresses: [], here: 3, isDoorOpen: true, showsCode: false } as const;
-  const presenting = {
-    lecture,
+  const lecture = {
+    id,
     isBlack: false,
     began: 0,
-    chapter: undefined,
-    course: undefined,
+    timedLesson: undefined,
+    timetableStart: undefined,
     votes: {},
     classSession,
   };
-  services.store.setState({ presenting });
+  services.store.setState({ lecture });
   vi.stubGlobal("window", new EventTarget());
   const send = vi.spyOn(ClassServerConnection.prototype, "send");
   const stop = hostClassSession({ ...services, measureExercises: async () => [] });
@@ -53,8 +53,8 @@ it("reopens a revealed exercise when the run reaches it again", async () => {
   const { store } = services;
   handlePresenterInput(services, "next");
   expect(told().at(-1)?.isOpen).toBe(false);
-  const progress = present(store.getState().course, "a chapter");
-  store.setState({ course: { ...progress, step: "coming" } });
-  store.setState({ course: progress });
+  const progress = present(store.getState().lessonProgress, "a chapter");
+  store.setState({ lessonProgress: { ...progress, step: "coming" } });
+  store.setState({ lessonProgress: progress });
   expect([getProjectedExercise(store.getState())?.isRevealed, told().at(-1)?.isOpen]).toEqual([false, true]);
 });

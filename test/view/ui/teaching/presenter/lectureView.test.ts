@@ -7,29 +7,29 @@ import { createViewStore } from "../../../../../src/view/store/viewStore.ts";
 import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/builtInLessons.ts";
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
 
-const lecture = "lecture-1";
-if (!isLectureId(lecture)) throw new Error("That should be an id.");
-const presenting = { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
+const id = "lecture-1";
+if (!isLectureId(id)) throw new Error("That should be an id.");
+const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
 
 it.each(loadBuiltInLessons())(
   "$name: shows the scene's sentence above its question, even while hands are counted",
-  (lesson) => {
-    const { chapter } = lesson;
+  (scenario) => {
+    const { lesson } = scenario;
     const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
     const begun = createLessonProgress(
-      chapter,
-      chapter.scenes.map(({ provided }) => ({ at: ZERO, answer, provided: provided?.map(({ is }) => is.low) })),
+      lesson,
+      lesson.scenes.map(({ provided }) => ({ at: ZERO, answer, provided: provided?.map(({ is }) => is.low) })),
     );
-    for (const [at, { say, ask }] of chapter.scenes.entries()) {
+    for (const [at, { say, ask }] of lesson.scenes.entries()) {
       if (ask === undefined) continue;
-      const course = { ...begun, at, step: "asking" as const };
-      const state = { ...createViewStore().getState(), lesson, course, presenting };
+      const lessonProgress = { ...begun, sceneIndex: at, step: "asking" as const };
+      const state = { ...createViewStore().getState(), scenario, lessonProgress, lecture };
       const asked = buildLectureView(state);
       expect(asked?.title).toBe(ask.words);
       expect(asked?.premise.startsWith(say.split("{")[0] ?? say)).toBe(true);
       expect(asked?.notes).toMatch(/Count hands/);
       const votes = { [questionKey(state) ?? ""]: { first: [3, 4], second: undefined, talkingSince: undefined } };
-      const counted = buildLectureView({ ...state, presenting: { ...presenting, votes } });
+      const counted = buildLectureView({ ...state, lecture: { ...lecture, votes } });
       expect(counted?.premise).toBe(asked?.premise);
       expect(counted?.more).toBe("7 hands counted.");
       expect(counted?.notes).not.toMatch(/Count hands/);

@@ -11,8 +11,8 @@ const keys = new Set([...inFront.matchAll(/<kbd>(.+?)<\/kbd>/g)].map(([, key]) =
 /** What a presentation hides. */
 const HIDDEN = /\b(Settings|Events|Search|Shop|Write|Run to|Share|menu|headline|the bar|time axis|speed)\b/;
 
-it.each(loadBuiltInLessons())("$name", ({ chapter }) => {
-  for (const { notes } of chapter.scenes) {
+it.each(loadBuiltInLessons())("$name", ({ lesson }) => {
+  for (const { notes } of lesson.scenes) {
     expect(notes).not.toBe("");
     expect(notes).not.toMatch(HIDDEN);
     for (const [key] of notes.matchAll(/\b[B-Z]\b/g)) expect([...keys]).toContain(key);

@@ -9,22 +9,22 @@ import { createHeadlessPage } from "../../../../support/headlessPage.ts";
 
 it("names the lesson that is loading until it is ready", async () => {
   const page = await createHeadlessPage();
-  const lesson = loadBuiltInLesson("one-write");
+  const scenario = loadBuiltInLesson("one-write");
   const lecture = "lecture-1";
-  if ("problem" in lesson || !isLectureId(lecture)) throw new Error("The chapter or the id is none.");
+  if ("problem" in scenario || !isLectureId(lecture)) throw new Error("The chapter or the id is none.");
   const { store } = page;
   store.setState({
-    presenting: { lecture, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} },
+    lecture: { id: lecture, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} },
   });
   const titles = new Set([buildLectureView(store.getState())?.title]);
   const [before] = titles;
-  const opening = playLesson(page, lesson);
+  const opening = playLesson(page, scenario);
   const stop = store.subscribe((state) => titles.add(buildLectureView(state)?.title));
-  expect(buildLectureView(store.getState())).toMatchObject({ title: `Opening “${lesson.title}”…`, next: "" });
+  expect(buildLectureView(store.getState())).toMatchObject({ title: `Opening “${scenario.title}”…`, next: "" });
   handlePresenterInput(page, "next");
   handlePresenterInput(page, "back");
   await opening;
   stop();
-  expect([...titles]).toEqual([before, `Opening “${lesson.title}”…`, lesson.chapter.facts.question]);
-  expect(store.getState().opensLesson).toBeUndefined();
+  expect([...titles]).toEqual([before, `Opening “${scenario.title}”…`, scenario.lesson.facts.question]);
+  expect(store.getState().loadingScenario).toBeUndefined();
 });

@@ -20,8 +20,8 @@ import { loadBuiltInLessons } from "../../../../../src/view/ui/teaching/lessons/
 import { buildLectureView } from "../../../../../src/view/ui/teaching/presenter/lectureView.ts";
 import { buildPhoneQuestion } from "../../../../../src/view/ui/teaching/presenter/phoneQuestion.ts";
 
-const lecture = "lecture-1";
-if (!isLectureId(lecture)) throw new Error("That should be an id.");
+const id = "lecture-1";
+if (!isLectureId(id)) throw new Error("That should be an id.");
 const classSession = {
   connection: "open",
   addresses: ["http://laptop/v"],
@@ -29,12 +29,12 @@ const classSession = {
   isDoorOpen: true,
   showsCode: false,
 } as const;
-const presenting: Lecture = {
-  lecture,
+const lecture: Lecture = {
+  id,
   isBlack: false,
   began: 0,
-  chapter: undefined,
-  course: undefined,
+  timedLesson: undefined,
+  timetableStart: undefined,
   votes: {},
   classSession,
 };
@@ -42,29 +42,29 @@ const blank = createViewStore().getState();
 
 /** A lecture at a question whose run answers `value`. */
 function lectureAt(
-  lesson: LoadedScenario & { readonly chapter: NonNullable<LoadedScenario["chapter"]> },
+  scenario: LoadedScenario & { readonly lesson: NonNullable<LoadedScenario["lesson"]> },
   at: number,
   step: LessonPhase,
   value: number,
   votes?: Votes,
 ): ViewState {
-  const plan = lesson.chapter.scenes.map(({ provided, ask }) => ({
+  const plan = scenario.lesson.scenes.map(({ provided, ask }) => ({
     at: ZERO,
     answer: { reveal: ZERO, value, curve: [value], provided: ask?.provided.map(({ is }) => is.low) ?? [] },
     provided: provided?.map(({ is }) => is.low),
   }));
-  const course = { ...createLessonProgress(lesson.chapter, plan), at, step };
+  const lessonProgress = { ...createLessonProgress(scenario.lesson, plan), sceneIndex: at, step };
   return {
     ...blank,
-    lesson,
-    course,
-    presenting: { ...presenting, votes: votes ? { [`${lesson.name} ${at}`]: votes } : {} },
+    scenario,
+    lessonProgress,
+    lecture: { ...lecture, votes: votes ? { [`${scenario.name} ${at}`]: votes } : {} },
   };
 }
 
-it.each(loadBuiltInLessons())("$name: sends each question to the phones without leaking its answer", (lesson) => {
-  for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
-    const asked = (step: LessonPhase, value = 0) => buildPhoneQuestion(lectureAt(lesson, at, step, value));
+it.each(loadBuiltInLessons())("$name: sends each question to the phones without leaking its answer", (scenario) => {
+  for (const [at, { ask }] of scenario.lesson.scenes.entries()) {
+    const asked = (step: LessonPhase, value = 0) => buildPhoneQuestion(lectureAt(scenario, at, step, value));
     expect(asked("coming")).toBeNull();
     if (ask === undefined) continue;
     expect(asked("asking")).toMatchObject({ words: ask.words, isOpen: true, outcome: null });
@@ -81,7 +81,7 @@ if (shop === undefined) throw new Error("Chapter 5 is missing.");
 const inShop = (step: LessonPhase, votes: Votes) =>
   lectureAt(
     shop,
-    shop.chapter.scenes.findLastIndex(({ ask }) => ask !== undefined),
+    shop.lesson.scenes.findLastIndex(({ ask }) => ask !== undefined),
     step,
     5,
     votes,
@@ -117,15 +117,15 @@ it("shows how answers changed only after the reveal", () => {
 
 it("does not reveal the answer while the QR code covers the screen", () => {
   const asking = inShop("asking", { first: [], second: undefined, talkingSince: undefined });
-  const covered = { ...asking, presenting: { ...presenting, classSession: { ...classSession, showsCode: true } } };
+  const covered = { ...asking, lecture: { ...lecture, classSession: { ...classSession, showsCode: true } } };
   expect([resolvePresenterAction(asking, "next"), resolvePresenterAction(covered, "next")]).toEqual(["reveal", "code"]);
 });
 
 const twoRounds = { first: [], second: [], talkingSince: 0, phones };
 const withSearchPanel = {
   ...inShop("answered", twoRounds),
-  presents: true,
-  sheetOpen: true,
+  isPresenting: true,
+  isPanelOpen: true,
   search: { page: "results" as const, clientId: clientId(3), lesson: { hidesMarks: true } },
 };
 
@@ -140,7 +140,7 @@ it("keeps the premise and the question on the projector and the phones during th
 });
 
 it("moves the summary to the lecturer's notes when two votes share the projector with the search panel", () => {
-  const { more } = buildLectureView({ ...withSearchPanel, sheetOpen: false }) ?? {};
+  const { more } = buildLectureView({ ...withSearchPanel, isPanelOpen: false }) ?? {};
   expect(more).toMatch(/got it right/);
   expect(buildLectureView(withSearchPanel)).toMatchObject({
     more: "",
@@ -150,10 +150,10 @@ it("moves the summary to the lecturer's notes when two votes share the projector
 });
 
 it("lets the lecturer mark stale results, but only if phones have joined", () => {
-  const isMarked = (here: number, toldIn?: string) =>
+  const isMarked = (here: number, markedShopId?: string) =>
     hasLecturerMarkedResults({
       ...withSearchPanel,
-      presenting: { ...presenting, classSession: { ...classSession, here, toldIn } },
+      lecture: { ...lecture, classSession: { ...classSession, here, markedShopId } },
     });
   expect([isMarked(0), isMarked(3), isMarked(3, questionKey(withSearchPanel))]).toEqual([undefined, false, true]);
   expect(buildLectureView(withSearchPanel)?.room?.tell).toBe("Mark stale results");

@@ -41,47 +41,49 @@ const votes = fc.record({
 const question = fc.tuple(fc.string(), fc.nat(9)).map(([name, scene]) => `${name} ${scene}`);
 
 /** A plan in which every question has its answer. */
-function begunOf({ chapter }: LoadedLesson): LessonProgress {
+function begunOf({ lesson }: LoadedLesson): LessonProgress {
   const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
   return createLessonProgress(
-    chapter,
-    chapter.scenes.map(() => ({ at: ZERO, answer })),
+    lesson,
+    lesson.scenes.map(() => ({ at: ZERO, answer })),
   );
 }
 
 /** An arbitrary position in a lesson. */
 const place = fc
-  .record({ lesson: fc.constantFrom(...lessons), scene: fc.nat(9), isShown: fc.boolean(), isOwn: fc.boolean() })
-  .map(({ lesson, scene, isShown, isOwn }) => {
-    const begun = begunOf(lesson);
-    const at = scene % lesson.chapter.scenes.length;
-    const asks = getSceneQuestion({ ...begun, at }) !== undefined;
+  .record({ scenario: fc.constantFrom(...lessons), scene: fc.nat(9), isShown: fc.boolean(), isOwn: fc.boolean() })
+  .map(({ scenario, scene, isShown, isOwn }) => {
+    const begun = begunOf(scenario);
+    const at = scene % scenario.lesson.scenes.length;
+    const asks = getSceneQuestion({ ...begun, sceneIndex: at }) !== undefined;
     const step: LessonPhase = asks ? (isShown ? "answered" : "asking") : "said";
-    const course: LessonProgress = { ...begun, at, step };
-    return { course, lesson: isOwn ? { ...lesson, name: "my-own" } : lesson };
+    const lessonProgress: LessonProgress = { ...begun, sceneIndex: at, step };
+    return { lessonProgress, scenario: isOwn ? { ...scenario, name: "my-own" } : scenario };
   });
 
 it("restores the scene, the timers and both rounds of votes", () => {
   fc.assert(
-    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ course, lesson }, counted, began) => {
-      const presenting: Lecture = {
-        lecture: id,
+    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ lessonProgress, scenario }, counted, began) => {
+      const lecture: Lecture = {
+        id,
         isBlack: false,
         began,
-        chapter: { chapter: lesson.chapter, began: began + 1 },
-        course: { began, minute: 5 },
+        timedLesson: { lesson: scenario.lesson, began: began + 1 },
+        timetableStart: { began, minute: 5 },
         votes: counted,
       };
-      const state = { ...createViewStore().getState(), lesson, course, presenting };
-      const left = parseSavedLecture(serializeLecture(state, presenting, 1_000), 2_000);
+      const state = { ...createViewStore().getState(), scenario, lessonProgress, lecture };
+      const left = parseSavedLecture(serializeLecture(state, lecture, 1_000), 2_000);
       expect(left).toMatchObject({ began, course: { began, minute: 5 }, place: { began: began + 1 } });
       expect(left && restoreVotes(left)).toEqual({ ...counted });
       const again = left?.place && restoreLectureLesson(left.place);
       if (again == null || "problem" in again || left?.place == null) throw new Error("There should be a lesson.");
-      expect(again.inputs).toEqual(lesson.inputs);
-      expect(again.chapter?.scenes).toEqual(lesson.chapter.scenes);
+      expect(again.inputs).toEqual(scenario.inputs);
+      expect(again.lesson?.scenes).toEqual(scenario.lesson.scenes);
       const guesses = left.place.guesses.map((guess) => guess ?? undefined);
-      expect(resumeLessonProgress(begunOf(lesson), { ...left.place, guesses })).toEqual(course);
+      expect(resumeLessonProgress(begunOf(scenario), { ...left.place, sceneIndex: left.place.at, guesses })).toEqual(
+        lessonProgress,
+      );
     }),
     { numRuns: caseCount(12, 4) },
   );
@@ -89,8 +91,8 @@ it("restores the scene, the timers and both rounds of votes", () => {
 
 it("rejects invalid text and expired lectures", () => {
   const { getState } = createViewStore();
-  const presenting = { lecture: id, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
-  const text = serializeLecture(getState(), presenting, 0);
+  const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+  const text = serializeLecture(getState(), lecture, 0);
   expect(parseSavedLecture(text, 60_000)).toBeDefined();
   expect(parseSavedLecture(text, 24 * 3_600_000)).toBeUndefined();
   fc.assert(
@@ -102,9 +104,9 @@ it("rejects invalid text and expired lectures", () => {
 });
 
 function loadLesson(name: string): LoadedLesson {
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  return lesson;
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  return scenario;
 }
 
 it("keeps guesses and votes with their choices in a lecture that was saved with the reversed order", () => {
@@ -116,7 +118,7 @@ it("keeps guesses and votes with their choices in a lecture that was saved with 
   const guesses = [null, 0, null, 2];
   const place = { name: "leases-and-fencing", seed: 1, text: null, at: 3, step: "answered", guesses, began: 0 };
   const saved = parseSavedLecture(JSON.stringify({ leftAt: 0, began: 0, course: null, votes, place }), 0);
-  expect(loadLesson(place.name).chapter.scenes[1]?.ask).toMatchObject({ choices: [{ say: "yes" }, { say: "no" }] });
+  expect(loadLesson(place.name).lesson.scenes[1]?.ask).toMatchObject({ choices: [{ say: "yes" }, { say: "no" }] });
   expect(saved?.place?.guesses).toEqual([null, 1, null, 2]);
   expect(saved && restoreVotes(saved)).toEqual({
     "leases-and-fencing 1": { first: [undefined, 3], second: [9, 2], phones: { a: [1, null] } },
@@ -127,18 +129,18 @@ it("keeps guesses and votes with their choices in a lecture that was saved with 
 
 it.each([...REVERSED_QUESTIONS])("the reversed question %s has %i choices", (key, count) => {
   const [name = "", scene] = key.split(" ");
-  expect(loadLesson(name).chapter.scenes[Number(scene)]?.ask).toHaveProperty("choices.length", count);
+  expect(loadLesson(name).lesson.scenes[Number(scene)]?.ask).toHaveProperty("choices.length", count);
 });
 
 it("saves the whole lesson only if it differs from the built-in lesson of the same name", () => {
-  const presenting = { lecture: id, isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
-  const save = (lesson: LoadedLesson) => {
-    const state = { ...createViewStore().getState(), lesson, course: begunOf(lesson), presenting };
-    return parseSavedLecture(serializeLecture(state, presenting, 0), 0)?.place;
+  const lecture = { id, isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+  const save = (scenario: LoadedLesson) => {
+    const state = { ...createViewStore().getState(), scenario, lessonProgress: begunOf(scenario), lecture };
+    return parseSavedLecture(serializeLecture(state, lecture, 0), 0)?.place;
   };
   const builtIn = loadLesson("unclean-election");
-  const scenes = builtIn.chapter.scenes.slice(1);
-  const other = save({ ...builtIn, chapter: { ...builtIn.chapter, scenes } });
+  const scenes = builtIn.lesson.scenes.slice(1);
+  const other = save({ ...builtIn, lesson: { ...builtIn.lesson, scenes } });
   expect(save(builtIn)?.text).toBeNull();
-  expect(other && restoreLectureLesson(other)).toMatchObject({ chapter: { scenes } });
+  expect(other && restoreLectureLesson(other)).toMatchObject({ lesson: { scenes } });
 });

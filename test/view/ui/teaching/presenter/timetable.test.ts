@@ -17,18 +17,22 @@ import { lessonNamed } from "../../../../support/lessonStops.ts";
 
 const id = "lecture-1";
 if (!isLectureId(id)) throw new Error("That should be an id.");
-const presenting = { lecture: id, isBlack: false, began: 0, votes: {}, chapter: undefined, course: undefined };
+const lecture = { id, isBlack: false, began: 0, votes: {}, timedLesson: undefined, timetableStart: undefined };
 
 const follow = (followedLecture?: string): ViewState => ({
   ...createViewStore().getState(),
   followedLecture,
-  presenting,
+  lecture,
 });
-const timingOf = (state: ViewState) => getLectureTiming(state, state.presenting ?? presenting);
+const timingOf = (state: ViewState) => getLectureTiming(state, state.lecture ?? lecture);
 
-function open(before: ViewState, lesson: ReturnType<typeof lessonNamed>, realNow: number, at = 0) {
-  const state = { ...before, lesson, course: { ...createLessonProgress(lesson.chapter, []), at } };
-  return { ...state, presenting: startLectureClocks(state, realNow) };
+function open(before: ViewState, scenario: ReturnType<typeof lessonNamed>, realNow: number, at = 0) {
+  const state = {
+    ...before,
+    scenario,
+    lessonProgress: { ...createLessonProgress(scenario.lesson, []), sceneIndex: at },
+  };
+  return { ...state, lecture: startLectureClocks(state, realNow) };
 }
 
 it.each(
@@ -36,13 +40,13 @@ it.each(
     [0, 2].map((skipped) => ({ name, lessons: lessons.slice(skipped) })),
   ),
 )("leads through the lecture $name from $lessons.0, and schedules every scene", ({ name, lessons }) => {
-  const minutes = lessons.reduce((sum, lesson) => sum + lessonNamed(lesson).chapter.facts.minutes, 0);
+  const minutes = lessons.reduce((sum, lesson) => sum + lessonNamed(lesson).lesson.facts.minutes, 0);
   const played = [];
   let [state, planned] = [follow(name), 0];
   for (let next = lessons[0]; next !== undefined; next = getNextLessonName(state)) {
-    const lesson = lessonNamed(next);
-    for (const at of lesson.chapter.scenes.keys()) {
-      state = open(state, lesson, 500 + planned, at);
+    const scenario = lessonNamed(next);
+    for (const at of scenario.lesson.scenes.keys()) {
+      state = open(state, scenario, 500 + planned, at);
       const { began, plan } = timingOf(state);
       expect([began, plan?.whole]).toEqual([500, minutes]);
       expect(plan?.chapters.map(({ say, isOpen }) => [say, isOpen])).toEqual(
@@ -61,23 +65,26 @@ it.each([undefined, "introduction"])("gives a lesson outside the lecture %s its 
   const state = open(open(follow(name), lessonNamed("one-write"), 500), lessonNamed("far-copy"), 1_000);
   expect(timingOf(state)).toMatchObject({ began: 1_000, plan: { whole: 4, chapters: [] } });
   expect(getNextLessonName(state)).toBe("other-continent");
-  expect(startLectureClocks(state, 2_000)).toBe(state.presenting);
-  expect(startLectureClocks({ ...state, lesson: undefined }, 2_000)?.chapter).toBeUndefined();
+  expect(startLectureClocks(state, 2_000)).toBe(state.lecture);
+  expect(startLectureClocks({ ...state, scenario: undefined }, 2_000)?.timedLesson).toBeUndefined();
 });
 
 it("keeps the timetable during a side run, and restarts it at an earlier lesson", () => {
   const state = open(follow("introduction"), lessonNamed("six-seconds"), 500, 1);
-  const sideRun = { ...lessonNamed("again/six-seconds"), within: { lesson: state.lesson, left: state.course } };
+  const sideRun = {
+    ...lessonNamed("again/six-seconds"),
+    suspendedLesson: { scenario: state.scenario, progress: state.lessonProgress },
+  };
   expect(timingOf(open(state, sideRun, 900))).toEqual(timingOf(state));
   expect(timingOf(open(state, lessonNamed("one-write"), 900))).toMatchObject({ began: 900, plan: { whole: 45 } });
 });
 
 it("keeps one clock across lesson files that state their minutes in a lecture", () => {
-  const { chapter, ...lesson } = lessonNamed("one-write");
+  const { lesson, ...scenario } = lessonNamed("one-write");
   const own = (low: number, high: number) => ({
-    ...lesson,
+    ...scenario,
     name: "own",
-    chapter: { ...chapter, facts: { ...chapter.facts, lecture: { low, high } } },
+    lesson: { ...lesson, facts: { ...lesson.facts, lecture: { low, high } } },
   });
   expect(timingOf(open(open(follow(), own(0, 6), 500), own(6, 15), 900))).toMatchObject({
     began: 500,
@@ -86,7 +93,7 @@ it("keeps one clock across lesson files that state their minutes in a lecture", 
 });
 
 it("saves the followed lecture, and resumes an earlier release's timetable as the introduction", () => {
-  const timed = { ...presenting, course: { began: 0, minute: 0 } };
+  const timed = { ...lecture, timetableStart: { began: 0, minute: 0 } };
   const released = '{"leftAt":0,"began":0,"course":{"began":0,"minute":0},"votes":{},"place":null}';
   const texts = [serializeLecture(follow("raft"), timed, 0), serializeLecture(follow(), timed, 0), released];
   expect(texts.flatMap((text) => parseSavedLecture(text, 0) ?? []).map(getSavedLectureName)).toEqual([

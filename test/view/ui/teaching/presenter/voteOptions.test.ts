@@ -11,11 +11,11 @@ import { lessonNamed } from "../../../../support/lessonStops.ts";
 
 type NumberQuestion = Extract<SceneQuestion, { kind: "number" }>;
 
-const lessons = loadBuiltInLessons().flatMap((lesson) => [lesson, lessonNamed(`again/${lesson.name}`)]);
+const lessons = loadBuiltInLessons().flatMap((scenario) => [scenario, lessonNamed(`again/${scenario.name}`)]);
 
-const asked = lessons.flatMap(({ name, inputs, chapter }) => {
-  const kinds = chapter.scenes.map(({ ask }) => ask?.kind);
-  return kinds.includes("number") || kinds.includes("draw") ? [{ name, inputs, chapter }] : [];
+const asked = lessons.flatMap(({ name, inputs, lesson }) => {
+  const kinds = lesson.scenes.map(({ ask }) => ask?.kind);
+  return kinds.includes("number") || kinds.includes("draw") ? [{ name, inputs, lesson }] : [];
 });
 
 const valued = (value: number, curve: readonly number[] = []): SceneAnswer => ({
@@ -33,9 +33,9 @@ const rightOf = (question: SceneQuestion, truth: SceneAnswer) =>
 /** Sharded lessons are the slowest, and their options are built in the same way. */
 const tried = asked.filter(({ inputs }) => isLongSuite || inputs.config.shards === undefined);
 
-it.each(tried)("$name: the right option is not the tempting one", async ({ inputs, chapter }) => {
-  const plan = await planInline(inputs, chapter.scenes, chapter.until);
-  for (const [at, { ask }] of chapter.scenes.entries()) {
+it.each(tried)("$name: the right option is not the tempting one", async ({ inputs, lesson }) => {
+  const plan = await planInline(inputs, lesson.scenes, lesson.until);
+  for (const [at, { ask }] of lesson.scenes.entries()) {
     const truth = plan[at]?.answer;
     if (ask?.kind !== "number" && ask?.kind !== "draw") continue;
     if (truth === undefined) throw new Error("The run should answer.");
@@ -48,7 +48,7 @@ it.each(tried)("$name: the right option is not the tempting one", async ({ input
 });
 
 const example = asked
-  .flatMap(({ chapter }) => chapter.scenes)
+  .flatMap(({ lesson }) => lesson.scenes)
   .flatMap(({ ask }) => (ask?.kind === "number" ? [ask] : []))[0];
 
 it("splits any scale into ranges that contain each value exactly once", () => {
@@ -118,9 +118,9 @@ it("offers none and all when a question asks how many writes survive", () => {
 });
 
 it.each(["forty-orders", "again/forty-orders"])('%s offers "all of them"', async (name) => {
-  const { inputs, chapter } = lessonNamed(name);
-  const plan = await planInline(inputs, chapter.scenes, chapter.until);
-  const lastOptions = chapter.scenes.flatMap(({ ask }, at) =>
+  const { inputs, lesson } = lessonNamed(name);
+  const plan = await planInline(inputs, lesson.scenes, lesson.until);
+  const lastOptions = lesson.scenes.flatMap(({ ask }, at) =>
     ask?.kind === "number" ? [buildVoteOptions(ask, [], plan[at]?.answer).at(-1)?.say] : [],
   );
   expect(lastOptions).toEqual(["all of them"]);

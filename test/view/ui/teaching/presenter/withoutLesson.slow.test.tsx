@@ -21,9 +21,9 @@ async function presented() {
       ?.focus(),
   );
   expect(document.activeElement?.closest(".stage-figure")).not.toBeNull();
-  act(() => page.services.store.setState({ presents: true }));
+  act(() => page.services.store.setState({ isPresenting: true }));
   const panel = within(await screen.findByRole("region", { name: "Presentation" }));
-  await waitFor(() => expect(page.services.store.getState().presenting).toBeDefined());
+  await waitFor(() => expect(page.services.store.getState().lecture).toBeDefined());
   return { ...page, panel, user: userEvent.setup() };
 }
 
@@ -51,13 +51,13 @@ it("leaves the page usable if the presentation ends while the QR code is shown",
   const { services } = await presented();
   const { store } = services;
   const classSession = { connection: "open", addresses: [], here: 0, isDoorOpen: true, showsCode: true } as const;
-  act(() => store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, classSession } })));
+  act(() => store.setState(({ lecture }) => ({ lecture: lecture && { ...lecture, classSession } })));
   const stage = document.querySelector(".app-stage");
   expect(stage).toHaveAttribute("inert");
   expect(canSendToPhones(store.getState())).toBe(true);
   act(() => stopPresenting(services));
   expect.soft(stage).not.toHaveAttribute("inert");
-  expect.soft(store.getState().presenting?.classSession?.showsCode).toBe(false);
+  expect.soft(store.getState().lecture?.classSession?.showsCode).toBe(false);
   expect.soft(canSendToPhones(store.getState())).toBe(false);
 });
 

@@ -76,7 +76,7 @@ it("does not compare the modes, which would show a solution", async () => {
 });
 
 it("keeps its moves through a reload, where one can still be undone", async () => {
-  const { page, session, lesson } = await opened("lose-ten");
+  const { page, session, scenario } = await opened("lose-ten");
   await dispatchCommand(page, { kind: "setMode", mode: "asynchronous" });
   await session.seek(seconds(3));
   await dispatchCommand(page, createKillCommand(r1));
@@ -87,9 +87,9 @@ it("keeps its moves through a reload, where one can still be undone", async () =
   const next = await createHeadlessPage();
   await openRunContent(next, read.content, false);
   const again = followed(next);
-  expect(again.lesson).toMatchObject({ name: "lose-ten", puzzle: lesson.puzzle });
+  expect(again.scenario).toMatchObject({ name: "lose-ten", puzzle: scenario.puzzle });
   await again.stands("waiting", 2);
-  await takeBackMove(next, again.lesson, 1);
+  await takeBackMove(next, again.scenario, 1);
   await again.stands("waiting", 1);
   expect((await next.session.pull()).virtualNow).toBe(seconds(3));
 });
@@ -104,9 +104,9 @@ it.each<[string, readonly Command[]]>([
   ],
   ["Right, but too slow", [READ_ANYWHERE, { kind: "setRetries", retries: 1, retryBudget: 0.1 }]],
 ])("explains a failed attempt at the retry storm with “%s”", async (reason, moves) => {
-  const { page, session, stands, why, lesson } = await opened("end-the-storm");
+  const { page, session, stands, why, scenario } = await opened("end-the-storm");
   for (const move of moves) await dispatchCommand(page, move);
-  await session.seek(lesson.puzzle.until);
+  await session.seek(scenario.puzzle.until);
   await stands("missed", moves.length);
   expect(why()).toContain(reason);
 });

@@ -45,7 +45,7 @@ it("explains that the wrong replica answered the search", async () => {
 });
 
 it("rejects moves before the start or at the end, and changes that need a new run", async () => {
-  const { page, session, lesson, notice } = await opened("save-the-order");
+  const { page, session, scenario, notice } = await opened("save-the-order");
   await session.seek(seconds(1));
   await dispatchCommand(page, createKillCommand(r1));
   expect(notice()).toMatch(/^The puzzle begins at 2\.000 s/);
@@ -58,7 +58,7 @@ it("rejects moves before the start or at the end, and changes that need a new ru
   await session.seek(seconds(8));
   await dispatchCommand(page, createKillCommand(r2));
   expect(notice()).toMatch(/^Time is up/);
-  expect((await session.inputs()).inputs).toEqual(lesson.inputs);
+  expect((await session.inputs()).inputs).toEqual(scenario.inputs);
 });
 
 it("recognises a built-in puzzle that an earlier release saved, but not one with another seed", () => {
@@ -84,9 +84,9 @@ it("shares an unsolved puzzle by name, or in full if it came from a file", () =>
   expect(buildPuzzleLink(own, 1)).toBe("?scenario=save-the-order&solved=1");
   expect(parseUrlQuery(buildPuzzleLink(own, 1))).toEqual({
     kind: "builtIn",
-    lesson: { ...own, puzzle: { ...own.puzzle, friend: 1 } },
+    scenario: { ...own, puzzle: { ...own.puzzle, friend: 1 } },
   });
-  expect(parseUrlQuery("?scenario=save-the-order&solved=7")).toEqual({ kind: "builtIn", lesson: own });
+  expect(parseUrlQuery("?scenario=save-the-order&solved=7")).toEqual({ kind: "builtIn", scenario: own });
   const read = readLink(buildPuzzleLink({ ...own, name: "mine.json" }, 1).slice(1));
   if (!read.ok) throw new Error(read.problem);
   const sent = deserializePuzzle(contentFromLink(read.content));

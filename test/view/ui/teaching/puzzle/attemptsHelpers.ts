@@ -15,13 +15,13 @@ export const puzzle = (name: string) => present(loadBuiltInPuzzle(name), "a puzz
 
 /** Follows the puzzle that is open on `page`, as its panel does. */
 export function followed(page: HeadlessPage) {
-  const { lesson } = page.store.getState();
-  if (!isLoadedPuzzle(lesson)) throw new Error("No puzzle is open.");
+  const { scenario } = page.store.getState();
+  if (!isLoadedPuzzle(scenario)) throw new Error("No puzzle is open.");
   let tried: PuzzleAttempt = { moves: [] };
-  onTestFinished(watchPuzzleAttempts(page, lesson, (next) => (tried = next)));
+  onTestFinished(watchPuzzleAttempts(page, scenario, (next) => (tried = next)));
   const stands = (stage: string, moves: number) =>
     vi.waitFor(() => {
-      expect([getPuzzleStage(lesson.puzzle, tried, page.store.getState()), tried.outcome?.moves]).toEqual([
+      expect([getPuzzleStage(scenario.puzzle, tried, page.store.getState()), tried.outcome?.moves]).toEqual([
         stage,
         moves,
       ]);
@@ -30,10 +30,10 @@ export function followed(page: HeadlessPage) {
   return {
     ...page,
     page,
-    lesson,
+    scenario,
     stands,
     notice,
-    why: () => explainPuzzleFailure(lesson.puzzle, tried, page.store.getState()),
+    why: () => explainPuzzleFailure(scenario.puzzle, tried, page.store.getState()),
   };
 }
 

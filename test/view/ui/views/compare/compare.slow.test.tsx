@@ -62,7 +62,7 @@ describe("comparing the modes", () => {
     await screen.findByRole("region", { name: "Compare" });
     expect(session.frame.playing).toBe(false);
     await user.keyboard("{Escape}");
-    expect([store.getState().picture, session.frame.playing]).toEqual(["stage", true]);
+    expect([store.getState().view, session.frame.playing]).toEqual(["stage", true]);
   });
 
   it("opens from the switcher, shows the results and pauses the open run until it closes", async () => {
@@ -217,7 +217,7 @@ describe("comparing the modes", () => {
     expect(dialog.textContent).not.toContain("Who loses what?");
     await user.click(within(dialog).getByRole("button", { name: "Settings and details" }));
     await user.click(within(dialog).getByRole("button", { name: "Test my cluster" }));
-    await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", dialog: undefined }));
+    await waitFor(() => expect(store.getState()).toMatchObject({ view: "drill", dialog: undefined }));
   });
 
   it("shares one playhead between all stages and charts", async () => {

@@ -124,6 +124,6 @@ describe("the conflict rules view", () => {
   it("does not open for a leader-based cluster", async () => {
     const { user, store } = await renderApp({ frame: healthyTrio });
     await user.keyboard("q");
-    expect(store.getState().picture).toBe("stage");
+    expect(store.getState().view).toBe("stage");
   });
 });

@@ -20,7 +20,7 @@ async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allow
   const { workers, open } = createWorkers(allowed);
   const app = await renderApp({ shows: "plain", openTrialPool: open });
   if (clusters !== undefined) {
-    act(() => app.store.setState({ picture: "drill", drillLink: drillLinkFragment(clusters) }));
+    act(() => app.store.setState({ view: "drill", drillLink: drillLinkFragment(clusters) }));
     await screen.findByRole("table", { name: "Failover drill" });
   }
   return { ...app, workers };
@@ -46,7 +46,7 @@ it("starts with the form, pauses the run, ignores its keys, and resumes it after
   await emit({ playing: true });
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Cancel" }));
-  expect(store.getState().picture).toBe("stage");
+  expect(store.getState().view).toBe("stage");
   await user.click(button("Test my cluster"));
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
   await complete();
@@ -54,9 +54,9 @@ it("starts with the form, pauses the run, ignores its keys, and resumes it after
   expect(session.frame.playing).toBe(false);
   expect(screen.queryByRole("region", { name: "Time" })).toBeNull();
   await user.keyboard("k ");
-  expect([session.commands, session.frame.playing, store.getState().picture]).toEqual([[], false, "drill"]);
+  expect([session.commands, session.frame.playing, store.getState().view]).toEqual([[], false, "drill"]);
   await user.keyboard("{Escape}");
-  expect([store.getState().picture, session.frame.playing]).toEqual(["stage", true]);
+  expect([store.getState().view, session.frame.playing]).toEqual(["stage", true]);
 });
 
 it("fills in as results arrive, and continues after a cancel without repeating a run", async () => {
@@ -133,7 +133,7 @@ it("restores a scenario that was open before the drill", async () => {
   await watch(user, /^The leader crashes/);
   await runCard();
   await user.keyboard("{Escape}");
-  await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", lesson, notice: undefined }));
+  await waitFor(() => expect(store.getState()).toMatchObject({ view: "drill", scenario: lesson, notice: undefined }));
 });
 
 it("gives a paused scenario back paused, at the user's speed and without new undo steps", async () => {
@@ -150,7 +150,7 @@ it("gives a paused scenario back paused, at the user's speed and without new und
   await runCard();
   await emit();
   await user.click(button("Back to the table"));
-  await waitFor(() => expect(store.getState().lesson).toBe(lesson));
+  await waitFor(() => expect(store.getState().scenario).toBe(lesson));
   await emit();
   await user.click(button("Back to the cluster"));
   expect(session.frame).toMatchObject({ playing: false, playbackRate: 0.5 });
@@ -167,7 +167,7 @@ it("withdraws the figures of a run that restarts with other settings, and keeps 
   vi.spyOn(session, "inputs").mockResolvedValueOnce(present(session.opened.at(-1), "the drill's run"));
   await act(() => restartWithConfig(services, 5, (config) => config));
   expect(card).toHaveTextContent("apply only to the run as it was opened");
-  while (store.getState().undoRuns[0]?.lesson === undefined) await act(() => restartRun(services));
+  while (store.getState().undoRuns[0]?.scenario === undefined) await act(() => restartRun(services));
   await user.click(button("Back to the table"));
   await waitFor(() => expect(session.frame.config).toEqual(own));
 });
@@ -213,7 +213,7 @@ it("closes for an action that changes the run", async () => {
   const { services, session, store } = await renderDrill([ASYNC]);
   await complete();
   await act(() => performAction(actionById("killLeader"), services));
-  expect(store.getState().picture).toBe("stage");
+  expect(store.getState().view).toBe("stage");
   expect(session.commands).toHaveLength(1);
 });
 
@@ -225,7 +225,7 @@ it("ends a presentation when the table returns", async () => {
   await act(() => performAction(actionById("present"), services));
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-projector"));
   await act(() => showDrill(services));
-  expect(store.getState()).toMatchObject({ picture: "drill", presents: false });
+  expect(store.getState()).toMatchObject({ view: "drill", isPresenting: false });
 });
 
 it("keeps the table for a reload until the drill closes, even while neither the table nor a run's card is shown", async () => {
@@ -305,7 +305,7 @@ it("downloads the run of a cluster that is too large for the stage", async () =>
 
 it("shows the stage and a notice for a truncated link", async () => {
   const { store } = await renderDrill(undefined);
-  act(() => store.setState({ picture: "drill", drillLink: drillLinkFragment([ASYNC]).slice(0, -8) }));
+  act(() => store.setState({ view: "drill", drillLink: drillLinkFragment([ASYNC]).slice(0, -8) }));
   expect(await screen.findByText(/^The link is incomplete/)).toBeVisible();
-  expect(store.getState().picture).toBe("stage");
+  expect(store.getState().view).toBe("stage");
 });

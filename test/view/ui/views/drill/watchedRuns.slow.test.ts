@@ -48,17 +48,17 @@ interface Screen {
 }
 
 /** The screen at regular intervals, and at each moment of the large button. */
-function watch(scenario: ScenarioFile, drillResult: DrillResult): readonly Screen[] {
-  const lesson = parseScenarioRun(JSON.stringify(scenario), "Failover drill");
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  const { inputs } = lesson;
+function watch(file: ScenarioFile, drillResult: DrillResult): readonly Screen[] {
+  const scenario = parseScenarioRun(JSON.stringify(file), "Failover drill");
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  const { inputs } = scenario;
   const dataset = datasetByName(inputs.config.workload.dataset);
   const run = createRun(inputs, dataset, MINIMAL_MONITORING);
   const store = createViewStore();
-  store.setState({ lesson: { ...lesson, drillResult } });
+  store.setState({ scenario: { ...scenario, drillResult } });
   const apply = createFrameApplier(store);
   const times = new Set<Micros>(drillResult.moments.map(({ at }) => at));
-  for (let at = lesson.at; at < drillResult.endsAt; at = after(at, FRAME_INTERVAL)) times.add(at);
+  for (let at = scenario.at; at < drillResult.endsAt; at = after(at, FRAME_INTERVAL)) times.add(at);
   return [...times]
     .sort((a, b) => a - b)
     .map((at) => {
@@ -240,8 +240,8 @@ it("steps through the shortest way to lose a write", () => {
 it("returns to the ordinary story and timeline once the user has changed the run", () => {
   const { screens } = present(watchFailure(RAFT, "leader-isolated")[0], "a run");
   const { state } = present(screens.at(-1), "the last screen");
-  const lesson = present(state.lesson, "the run");
-  const changed = { ...state, undoRuns: [{ inputs: lesson.inputs, at: lesson.at, lesson }] };
+  const scenario = present(state.scenario, "the run");
+  const changed = { ...state, undoRuns: [{ inputs: scenario.inputs, at: scenario.at, scenario }] };
   expect(withDrillResult(selectStory(changed), changed)).toBe(selectStory(changed));
   expect(selectVisibleOutages(changed)).toBe(changed.outages);
   expect(countDrillFailures(changed)?.writes).toBeUndefined();

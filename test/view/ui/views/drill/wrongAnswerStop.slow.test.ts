@@ -34,7 +34,7 @@ async function watch(setup: ClusterSetup, failure: FailureId, searches: Partial<
   );
   const trial = runSharedFailureTrial(present(listCellTasks(column, cell, 1)[0], "a task"));
   const page = await createHeadlessPage(fastClock);
-  page.store.setState({ picture: "drill", sheetOpen: false });
+  page.store.setState({ view: "drill", isPanelOpen: false });
   await watchCell(page, {
     id: "run",
     column,
@@ -94,7 +94,7 @@ it.each<[string, ClusterSetup, FailureId, Partial<TrialSearches>?]>([
 it("stops a playing run once, and closes the panel on the way back", async () => {
   const { page, result, wrong } = await watch(NO_REPAIR, "disk-loss");
   const { store, session } = page;
-  expect(store.getState().sheetOpen).toBe(false);
+  expect(store.getState().isPanelOpen).toBe(false);
   await waitForPreview(page);
   expect(store.getState()).toMatchObject({ playing: false, virtualNow: wrong.at });
   await session.play();
@@ -102,7 +102,7 @@ it("stops a playing run once, and closes the panel on the way back", async () =>
   expect(result.headline).toBe("Searches stay wrong.");
   expect(result.moments.map(({ label }) => label)).toContain("Next: clients stop writing");
   await showDrill(page);
-  expect(store.getState()).toMatchObject({ sheetOpen: false, query: { vector: undefined } });
+  expect(store.getState()).toMatchObject({ isPanelOpen: false, query: { vector: undefined } });
   expect(store.getState().search).toEqual(INITIAL_SEARCH);
 });
 

@@ -86,7 +86,7 @@ it("reports no failure after a quick restart", async () => {
 
 it("keeps the diagram with its run through undo, redo, reset and saving", async () => {
   const page = await createHeadlessPage();
-  const picture = () => page.store.getState().picture;
+  const view = () => page.store.getState().view;
   await startRushHour(page);
   const saved = await captureOpenRun(page);
   for (const [step, expected] of [
@@ -95,17 +95,17 @@ it("keeps the diagram with its run through undo, redo, reset and saving", async 
     [startDefaultRun, "stage"],
   ] as const) {
     await step(page);
-    expect(picture()).toBe(expected);
+    expect(view()).toBe(expected);
   }
   await openRunContent(page, saved, true);
-  expect(picture()).toBe("load");
+  expect(view()).toBe("load");
 });
 
 it("says that it starts an example run, whereas the load view keeps the open run", async () => {
   const { page } = await openWithOutage(6);
-  page.store.getState().showPicture("stage");
+  page.store.getState().openView("stage");
   await openView(page, "load");
-  expect(page.store.getState().picture).toBe("load");
+  expect(page.store.getState().view).toBe("load");
   expect((await page.session.inputs()).inputs.commands).toHaveLength(2);
   await startRushHour(page);
   expect(page.store.getState().notice).toMatchObject({ text: expect.stringContaining("example run"), offers: "undo" });

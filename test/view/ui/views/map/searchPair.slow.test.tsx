@@ -35,7 +35,7 @@ async function open(page: HeadlessPage, scenario: object, text?: string) {
   await page.session.open(inputs, seconds(3));
   await vi.waitFor(() => expect(page.store.getState().runId).not.toBe(runId));
   if (text !== undefined) await setTextQuery(page, text);
-  page.store.setState({ picture: "map", mapPair: [r1, r2] });
+  page.store.setState({ view: "map", mapPair: [r1, r2] });
   render(
     <AppContext value={page}>
       <EmbeddingMap />
@@ -206,7 +206,7 @@ describe("in free play", () => {
     const offerFor = async (searchIndex: object | undefined) => {
       await open(page, { seed: 8, cluster: { leader: "r1", searchIndex }, workload: { writesPerSecond: 0 } });
       cleanup();
-      page.store.setState({ picture: "stage", mapPair: undefined });
+      page.store.setState({ view: "stage", mapPair: undefined });
       const { vector } = createTextQuery({ dataset: "products", embedding: "meaning" }, "wireless music");
       const comparison = await page.session.ask("search", present(vector, "the query"), 5);
       render(
@@ -218,7 +218,7 @@ describe("in free play", () => {
     };
     expect(await offerFor(undefined)).toBeNull();
     await userEvent.click(present(await offerFor(WEAK), "the offer"));
-    expect(page.store.getState()).toMatchObject({ picture: "map", mapPair: [r1, r2] });
+    expect(page.store.getState()).toMatchObject({ view: "map", mapPair: [r1, r2] });
     act(() => page.store.setState(({ runId }) => ({ runId: runId + 1 })));
     expect(screen.queryByRole("button")).toBeNull();
   });
@@ -226,22 +226,22 @@ describe("in free play", () => {
 
 /** Shows a lesson's first question from scene `from` on, and returns a function that reveals the answer. */
 async function openQuestion(name: string, from = 0) {
-  const lesson = lessonNamed(name);
-  const at = lesson.chapter.scenes.findIndex(({ ask }, scene) => scene >= from && ask !== undefined);
-  const { stopAt } = await lessonStops(lesson);
+  const scenario = lessonNamed(name);
+  const at = scenario.lesson.scenes.findIndex(({ ask }, scene) => scene >= from && ask !== undefined);
+  const { stopAt } = await lessonStops(scenario);
   const page = await createPage();
   const { runId } = page.store.getState();
-  const { course } = await stopAt(at, "asking");
-  await page.session.open(lesson.inputs, present(getStopTime(course), "the question's time"));
+  const { lessonProgress } = await stopAt(at, "asking");
+  await page.session.open(scenario.inputs, present(getStopTime(lessonProgress), "the question's time"));
   await vi.waitFor(() => expect(page.store.getState().runId).not.toBe(runId));
-  page.store.setState({ lesson, course });
+  page.store.setState({ scenario, lessonProgress });
   render(
     <AppContext value={page}>
       <EmbeddingMap />
     </AppContext>,
   );
   const answered = await stopAt(at, "answered");
-  return { page, reveal: () => act(() => page.store.setState({ course: answered.course })) };
+  return { page, reveal: () => act(() => page.store.setState({ lessonProgress: answered.lessonProgress })) };
 }
 
 it("shows only the graphs and starts until a lesson's question is answered", async () => {

@@ -95,11 +95,11 @@ describe("the compact cluster", () => {
   });
 
   it("opens no menu while a lesson waits for an answer", async () => {
-    const lesson = lessonNamed("deposed-leader");
-    const at = lesson.chapter.scenes.findIndex(({ ask }) => ask !== undefined);
-    const { course } = await (await lessonStops(lesson)).stopAt(at, "asking");
+    const scenario = lessonNamed("deposed-leader");
+    const at = scenario.lesson.scenes.findIndex(({ ask }) => ask !== undefined);
+    const { lessonProgress } = await (await lessonStops(scenario)).stopAt(at, "asking");
     const { store } = await show(<CompactCluster />);
-    act(() => store.setState({ lesson, course }));
+    act(() => store.setState({ scenario, lessonProgress }));
     await userEvent.click(screen.getByRole("button", { name: /^r1/ }));
     expect(screen.queryByRole("button", { expanded: true })).toBeNull();
     expect(JSON.stringify(store.getState().notice)).toContain("waiting for your answer");

@@ -8,7 +8,7 @@ import { lessonNamed } from "../../../../support/lessonStops.ts";
 import { renderPart } from "../../../../support/renderPart.tsx";
 
 function OpenDiagram() {
-  const isOpen = useView(({ picture }) => picture === "history");
+  const isOpen = useView(({ view }) => view === "history");
   return isOpen ? (
     <DiagramFrame name="Diagram" title="Diagram">
       Bars
@@ -16,20 +16,20 @@ function OpenDiagram() {
   ) : null;
 }
 
-const lesson = lessonNamed("new-then-old");
-const onStage = createLessonProgress(lesson.chapter, []);
+const scenario = lessonNamed("new-then-old");
+const onStage = createLessonProgress(scenario.lesson, []);
 
 it.each([
   ["takes the focus in the free run", {}, true],
-  ["takes no focus when a lesson leaves it for the stage", { lesson, course: onStage }, false],
-  ["takes no focus while a lesson loads", { opensLesson: lesson }, false],
+  ["takes no focus when a lesson leaves it for the stage", { scenario, lessonProgress: onStage }, false],
+  ["takes no focus while a lesson loads", { loadingScenario: scenario }, false],
   [
     "takes no focus in the sandbox",
-    { lesson: { ...lesson, chapter: undefined, within: { lesson, left: onStage } } },
+    { scenario: { ...scenario, lesson: undefined, suspendedLesson: { scenario, progress: onStage } } },
     false,
   ],
 ])("a diagram %s", async (_name, state, hasFocus) => {
   const { store } = await renderPart(<OpenDiagram />);
-  await act(async () => store.setState({ ...state, picture: "history" }));
+  await act(async () => store.setState({ ...state, view: "history" }));
   expect(document.activeElement === screen.getByRole("region", { name: "Diagram" })).toBe(hasFocus);
 });

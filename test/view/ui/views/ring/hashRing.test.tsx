@@ -18,9 +18,9 @@ import { captureShardedFrame, createMonitoredShardedRun } from "../../../../supp
 import { tinyDataset } from "../../../../support/tinyDataset.ts";
 import "../../../../../src/view/ui/views/ring/HashRingDiagram.tsx";
 
-const lesson = loadBuiltInLesson("hash-ring");
-if ("problem" in lesson) throw new Error(lesson.problem);
-const { config } = lesson.inputs;
+const scenario = loadBuiltInLesson("hash-ring");
+if ("problem" in scenario) throw new Error(scenario.problem);
+const { config } = scenario.inputs;
 const JOIN: Command = { kind: "addMachine" };
 const LEAVE: Command = { kind: "removeMachine", machine: replicaId(2) };
 
@@ -101,9 +101,14 @@ it("describes the ring in words, and shows each answer only after its question",
   mockDesktopViewport();
   const { store } = await renderApp({ frame: runChange("ring", config.seed, 1, [JOIN]).frame, shows: "plain" });
   const answer = { reveal: ZERO, value: 4, curve: [], provided: [] };
-  const plan = lesson.chapter.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
+  const plan = scenario.lesson.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
   const show = (at: number, step: LessonPhase) =>
-    act(() => store.setState({ lesson, course: { ...createLessonProgress(lesson.chapter, plan), at, step } }));
+    act(() =>
+      store.setState({
+        scenario,
+        lessonProgress: { ...createLessonProgress(scenario.lesson, plan), sceneIndex: at, step },
+      }),
+    );
   const findModulo = () => screen.queryByRole("columnheader", { name: /^Modulo/ });
   show(2, "asking");
   const figure = await screen.findByRole("img", { name: /^The arcs of the hash ring/ });

@@ -89,16 +89,16 @@ export default function EventsPanel() {
   const { store } = useServices();
   const { firstFault } = useView(selectClusterKindText);
   const fact = useSequenceAtPlayhead();
-  const showsRoutine = useView((state) => state.showsRoutine);
-  const showRoutine = (shown: boolean) => store.setState({ showsRoutine: shown });
+  const showsRoutineEvents = useView((state) => state.showsRoutineEvents);
+  const showRoutine = (shown: boolean) => store.setState({ showsRoutineEvents: shown });
   const lacksElections = useView((state) => state.lacksElections);
-  const events = showsRoutine ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
+  const events = showsRoutineEvents ? feed : feed.filter((event) => getEventImportance(event) !== "routine");
   const rows = buildFeedRows(events, { fact, lacksElections });
   const { shown, older, newer } = sliceRowsAround(rows, fact, MAX_VISIBLE_ROWS);
   return (
     <>
       <div className="line-below">
-        <SwitchField label="Include acknowledgements and responses" on={showsRoutine} onChange={showRoutine} />
+        <SwitchField label="Include acknowledgements and responses" on={showsRoutineEvents} onChange={showRoutine} />
       </div>
       {shown.length === 0 ? (
         <p className="rows quiet starts pad-y-2">No notable events yet. {firstFault} to see what happens.</p>

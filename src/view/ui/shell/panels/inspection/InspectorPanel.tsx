@@ -21,7 +21,10 @@ import "./inspector.css";
 /** The inspector reads one shard of the real run, and could give away a lesson's answer. */
 function mustClose(state: ViewState): boolean {
   return (
-    state.preview !== undefined || state.opensLesson !== undefined || isAwaitingGuess(state) || isShardOverview(state)
+    state.preview !== undefined ||
+    state.loadingScenario !== undefined ||
+    isAwaitingGuess(state) ||
+    isShardOverview(state)
   );
 }
 

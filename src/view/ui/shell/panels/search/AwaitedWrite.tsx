@@ -11,8 +11,8 @@ export function AwaitedWrite({ version: { stamp, term } }: { readonly version: V
       ? stableTermHues(lanes.leaderships)(term)
       : coordinatorHue(stamp.coordinator, config.cluster),
   );
-  const showsMarks = useView((state) => state.showsMarks);
-  if (!showsMarks) return null;
+  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  if (!showsProtocolMarks) return null;
   return (
     <span
       className="result-write"

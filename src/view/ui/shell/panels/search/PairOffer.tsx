@@ -32,7 +32,7 @@ export function PairOffer({ comparison }: { readonly comparison: SearchCompariso
   if (kept === undefined) return null;
   const open = (): void => {
     showSearchPair({ store }, kept);
-    if (isCramped) store.setState({ sheetOpen: false });
+    if (isCramped) store.setState({ isPanelOpen: false });
   };
   return (
     <LinkButton isTarget onPress={open}>

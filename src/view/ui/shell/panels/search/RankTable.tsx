@@ -218,13 +218,13 @@ interface RankTableProps {
 }
 
 export function RankTable({ comparison, similarity }: RankTableProps) {
-  const onlyDifferences = useView((state) => state.onlyDifferences);
+  const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
   const table = buildSearchTable(comparison);
   const { columns, strangers, outOf, marks } = table;
   if (table.rows.length === 0 && strangers.length === 0) {
     return <p className="rows quiet starts pad-y-2">There are no acknowledged items to find.</p>;
   }
-  const rows = onlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
+  const rows = showsOnlyDifferences ? table.rows.filter(rowHasDifference) : table.rows;
   const hidden = table.rows.length - rows.length;
   const isOfColours = table.rows[0]?.item.payload.kind === "colour";
   const isNarrow = columns.length > (isOfColours ? STACK_COLOURS_ABOVE_COLUMNS : STACK_ABOVE_COLUMNS);

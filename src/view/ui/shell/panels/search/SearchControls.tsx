@@ -39,15 +39,15 @@ function NeighbourCount() {
 
 export function SearchControls() {
   const { store } = useServices();
-  const onlyDifferences = useView((state) => state.onlyDifferences);
+  const showsOnlyDifferences = useView((state) => state.showsOnlyDifferences);
   return (
     <div className="gap-3 pad-y-1 row wrap quiet fine">
       <NeighbourCount />
       <label className="row target">
         <input
           type="checkbox"
-          checked={onlyDifferences}
-          onChange={({ target }) => store.setState({ onlyDifferences: target.checked })}
+          checked={showsOnlyDifferences}
+          onChange={({ target }) => store.setState({ showsOnlyDifferences: target.checked })}
         />
         differences only
       </label>

@@ -22,8 +22,8 @@ export function SearchFooter({ onSend }: SearchFooterProps): ReactNode {
   const isOfShards = useView(isShardOverview);
   const client = useView(selectSearchingClient);
   const isTaught = useView((state) => selectLessonProgress(state) !== undefined);
-  const presents = useView((state) => state.presents);
-  if ((isTaught && presents && !showsOptions) || (query.vector === undefined && !isOfShards)) return null;
+  const isPresenting = useView((state) => state.isPresenting);
+  if ((isTaught && isPresenting && !showsOptions) || (query.vector === undefined && !isOfShards)) return null;
   const canSend = (!isTaught || showsOptions || isOfShards) && query.vector !== undefined;
   return (
     <div className="search-footer row wrap apart line-above">

@@ -105,13 +105,13 @@ function ItemPage(): ReactNode {
 /** Has no field, because the map would draw the results of a query. The note takes the focus instead. */
 function WithheldPage(): ReactNode {
   const { store } = useServices();
-  const isFocusWanted = useView((state) => state.searchFocus > 0);
+  const isFocusWanted = useView((state) => state.searchFocusRequests > 0);
   const note = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (!isFocusWanted) return;
     note.current?.focus();
     takeBufferedTyping();
-    store.setState({ searchFocus: 0 });
+    store.setState({ searchFocusRequests: 0 });
   }, [store, isFocusWanted]);
   return (
     <p ref={note} className="search-head quiet unringed" tabIndex={-1}>
@@ -127,9 +127,9 @@ function QueryPage(): ReactNode {
   const send = async (): Promise<void> => {
     if ((await field.current?.flush()) !== false) await sendSearch(services);
   };
-  const wanted = useView((state) => state.searchFocus);
+  const wanted = useView((state) => state.searchFocusRequests);
   // A fulfilled request must not take the focus again when the field reappears.
-  const clearRequest = (): void => store.setState({ searchFocus: 0 });
+  const clearRequest = (): void => store.setState({ searchFocusRequests: 0 });
   return (
     <>
       <div className="search-head" onFocusCapture={clearRequest} onBlurCapture={clearRequest}>

@@ -7,9 +7,9 @@ import { Button } from "../../../shared/controls/Button.tsx";
 import { useServices, useView } from "../../../shared/hooks/appContext.ts";
 
 export function canSendToPhones(state: ViewState): boolean {
-  const { presents, presenting, config } = state;
+  const { isPresenting, lecture, config } = state;
   const isFollowed =
-    presents && presenting?.classSession !== undefined && presenting.classSession.whyVotesOnly === undefined;
+    isPresenting && lecture?.classSession !== undefined && lecture.classSession.whyVotesOnly === undefined;
   return (
     isFollowed &&
     state.sharded === undefined &&
@@ -23,7 +23,7 @@ export function SendToPhonesButton() {
   const { store } = useServices();
   if (!useView(canSendToPhones)) return null;
   const send = () => {
-    updateClassSession(store, () => ({ sentSearch: store.getState().query.label, toldIn: undefined }));
+    updateClassSession(store, () => ({ sentSearch: store.getState().query.label, markedShopId: undefined }));
     // Make space for the tally of the phones' results.
     store.getState().closePanel();
   };

@@ -69,7 +69,7 @@ export function useSearchPolling(): void {
   const preview = useView((state) => state.preview);
   const searchK = useView((state) => state.searchK);
   const client = useView((state) => (isShardOverview(state) ? selectSearchingClient(state) : undefined));
-  const isSeen = useView((state) => state.failure === undefined && (isSearchOpen(state) || state.picture === "map"));
+  const isSeen = useView((state) => state.failure === undefined && (isSearchOpen(state) || state.view === "map"));
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run, or another k, is another answer to the same question
   useEffect(
     () => (vector === undefined || !isSeen ? undefined : pollSearch(services, vector, client)),

@@ -120,7 +120,7 @@ function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {
 
 export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
-  const showPicture = useView((state) => state.showPicture);
+  const openView = useView((state) => state.openView);
   const { cluster } = config;
   const settings = leaderlessConfigOf(cluster);
   const set = (part: Partial<LeaderlessConfig>) =>
@@ -139,7 +139,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
       />
       <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
       <FeatureFields feature="conflictView">
-        <Button onClick={() => showPicture("rules")}>Conflict resolution…</Button>
+        <Button onClick={() => openView("rules")}>Conflict resolution…</Button>
       </FeatureFields>
       <SelectField
         label="Read repair"

@@ -50,7 +50,7 @@ function useEnds(config: RunConfig) {
 /** Unfolds this section and focuses it when the user opens a link's settings from the stage. */
 function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose: (ends: Ends) => void): void {
   const { store } = useServices();
-  const isWanted = useView((state) => state.wantsLink);
+  const isWanted = useView((state) => state.shouldFocusLink);
   const [openSections, setOpenSections] = useOpenSections();
   useEffect(() => {
     if (!isWanted) return;
@@ -61,7 +61,7 @@ function useRevealRequestedLink(place: RefObject<HTMLDivElement | null>, choose:
     choose({});
     place.current?.closest("section")?.scrollIntoView({ block: "start" });
     place.current?.querySelector("select")?.focus({ preventScroll: true });
-    store.setState({ wantsLink: false });
+    store.setState({ shouldFocusLink: false });
   }, [isWanted, place, choose, store, openSections, setOpenSections]);
 }
 

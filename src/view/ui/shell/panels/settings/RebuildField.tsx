@@ -21,7 +21,7 @@ function replayWithScanTime(services: AppServices): Promise<void> {
     return {
       inputs: { ...inputs, config: { ...inputs.config, cluster: { ...cluster, ...costs } } },
       name: `With ${SLOW_SCANS}`,
-      tellsAnew: true,
+      isReplay: true,
       says: (kept) => `The same events were replayed with ${SLOW_SCANS}. The earlier run is kept as “${kept}”.`,
     };
   });

@@ -12,7 +12,7 @@ export function replayWithSetting(
   return rewriteRun(services, (inputs) => ({
     inputs: { ...inputs, config: { ...inputs.config, cluster: { ...inputs.config.cluster, ...change } } },
     name: `With ${setting}`,
-    tellsAnew: true,
+    isReplay: true,
     says: (kept) => `The same events were replayed with ${setting}. The earlier run is kept as “${kept}”.`,
   }));
 }

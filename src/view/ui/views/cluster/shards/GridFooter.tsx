@@ -24,7 +24,7 @@ import { useMessageLegend } from "./useMessageLegend.ts";
 interface GridFooterProps {
   readonly ref: Ref<HTMLDivElement>;
   readonly sharded: ShardedClusterFrame;
-  readonly supposed: HypotheticalChange["what"] | undefined;
+  readonly previewedChange: HypotheticalChange["what"] | undefined;
   /** The searches shown beside the grid. */
   readonly answers: readonly MergedAnswer[];
   /** True if two searches are shown side by side, which hides their result dots. */
@@ -35,26 +35,28 @@ interface GridFooterProps {
   readonly hasMoved: boolean;
 }
 
-function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | "supposed">) {
+function WhatIfButtons({ sharded, previewedChange }: Pick<GridFooterProps, "sharded" | "previewedChange">) {
   const services = useServices();
   const suppose = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
-  const hasKey = useView((state) => !(isEmbedded() || state.presents || isLessonOpen(state)));
-  const join = createWhatIfAction(supposed === "joins" ? undefined : { what: "joins" });
+  const hasKey = useView((state) => !(isEmbedded() || state.isPresenting || isLessonOpen(state)));
+  const join = createWhatIfAction(previewedChange === "joins" ? undefined : { what: "joins" });
   const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
-  const darken = createWhatIfAction(supposed === "dark" || zone === undefined ? undefined : { what: "dark", zone });
+  const darken = createWhatIfAction(
+    previewedChange === "dark" || zone === undefined ? undefined : { what: "dark", zone },
+  );
   return (
     <>
-      <Button aria-pressed={supposed === "dies"} onClick={() => void performAction(suppose, services)}>
+      <Button aria-pressed={previewedChange === "dies"} onClick={() => void performAction(suppose, services)}>
         What if one fails? {hasKey ? <kbd>{formatShortcut(suppose.key ?? "")}</kbd> : null}
       </Button>
       {canAddMachine(sharded) ? (
-        <Button aria-pressed={supposed === "joins"} onClick={() => join(services)}>
+        <Button aria-pressed={previewedChange === "joins"} onClick={() => join(services)}>
           What if one joins?
         </Button>
       ) : null}
       {zone === undefined ? null : (
-        <Button aria-pressed={supposed === "dark"} onClick={() => darken(services)}>
+        <Button aria-pressed={previewedChange === "dark"} onClick={() => darken(services)}>
           What if a zone fails?
         </Button>
       )}
@@ -73,13 +75,21 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked" || why === "omitted");
 }
 
-export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
+export function GridFooter({
+  ref,
+  sharded,
+  previewedChange,
+  answers,
+  isCompared,
+  hasNewCopies,
+  hasMoved,
+}: GridFooterProps) {
   const { copySign } = useView(selectClusterKindText);
   const marksQueried = useView(showsQueriedMarks);
-  const hasLegend = useView((state) => showsQueriedMarks(state) || state.presents);
+  const hasLegend = useView((state) => showsQueriedMarks(state) || state.isPresenting);
   const isOpen = useView(hasOpenQuestion);
   // A presented lesson asks its own what-if questions and needs the space.
-  const hasButtons = useView((state) => !(state.presents && selectLessonProgress(state) !== undefined));
+  const hasButtons = useView((state) => !(state.isPresenting && selectLessonProgress(state) !== undefined));
   const size = messagesPerSquare(sharded);
   const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
   const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
@@ -105,7 +115,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
   ] as const;
   return (
     <div ref={ref} className="shards-foot row wrap quiet pad-y-1" data-legend={hasLegend}>
-      {hasButtons ? <WhatIfButtons sharded={sharded} supposed={supposed} /> : null}
+      {hasButtons ? <WhatIfButtons sharded={sharded} previewedChange={previewedChange} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
         {signs.map(([sign, words, isUsed]) =>
           hasLegend && isUsed ? (
@@ -119,8 +129,8 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
             <MemberMark member={role} /> {getRoleLabels(sharded.shards[0])[role]}
           </li>
         ))}
-        {supposed === "dies" || supposed === "leaves" ? <li>select another machine</li> : null}
-        {supposed === "dark" ? <li>select another zone</li> : null}
+        {previewedChange === "dies" || previewedChange === "leaves" ? <li>select another machine</li> : null}
+        {previewedChange === "dark" ? <li>select another zone</li> : null}
       </ul>
     </div>
   );

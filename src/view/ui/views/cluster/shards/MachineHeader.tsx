@@ -71,14 +71,14 @@ interface MachineHeaderProps {
   readonly isHidden: boolean;
   /** Queued messages per square, or undefined to hide the queue. */
   readonly square: number | undefined;
-  readonly supposed: HypotheticalChange | undefined;
+  readonly previewedChange: HypotheticalChange | undefined;
 }
 
 /**
  * A click opens the machine's menu. During a what-if preview for another machine, it moves the preview to this one
  * instead.
  */
-export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, supposed }: MachineHeaderProps) {
+export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, previewedChange }: MachineHeaderProps) {
   const { store } = useServices();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
   const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
@@ -90,7 +90,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
   const member = useView(({ sharded }) => findMemberRole(findGroup(sharded?.shards[0]), machine.id));
   const roleLabels = useView(({ sharded }) => getRoleLabels(sharded?.shards[0]));
   const name = machineName(machine.id);
-  const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
+  const fate = previewedChange !== undefined && "machine" in previewedChange ? previewedChange : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
   const isSupposed = fate?.machine === machine.id;
   const trouble = isDying ? "dies" : (findFault(machine, isCutOff) ?? (left === undefined ? undefined : "silent"));
@@ -105,7 +105,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
       entriesIn={(now) =>
         buildMachineMenu(machine, { isHealable, canLeave: isSpare, warning: rollingRestartWarning(now) })
       }
-      onChoose={isChoice ? () => store.setState({ supposed: { ...fate, machine: machine.id } }) : undefined}
+      onChoose={isChoice ? () => store.setState({ previewedChange: { ...fate, machine: machine.id } }) : undefined}
     >
       <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>
         {name}

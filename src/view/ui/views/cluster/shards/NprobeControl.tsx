@@ -58,7 +58,7 @@ export function NprobeControl() {
   const services = useServices();
   const shards = useView(({ sharded }) => sharded?.config);
   const answers = useView(({ sharded }) => sharded?.answers);
-  const isOnMap = useView(({ picture }) => picture === "map");
+  const isOnMap = useView(({ view }) => view === "map");
   const probes = useMemo(() => probeResults(answers ?? []), [answers]);
   if (shards === undefined || shards.count === 1) return null;
   const isNear = shards.by === "nearness";
@@ -91,7 +91,7 @@ export function NprobeControl() {
         </>
       ) : null}
       {isOnMap ? null : (
-        <LinkButton onPress={() => services.store.getState().showPicture("map")}>Show all products on a map</LinkButton>
+        <LinkButton onPress={() => services.store.getState().openView("map")}>Show all products on a map</LinkButton>
       )}
       <LinkButton onPress={() => toggleShardingStrategy(services)}>
         {isNear ? "Shard by hash again" : "Shard by similarity"}

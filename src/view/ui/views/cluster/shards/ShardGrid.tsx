@@ -197,7 +197,7 @@ export default function ShardGrid() {
   const sharded = useView((state) => state.sharded);
   const config = useView((state) => state.config);
   const shops = useView((state) => state.clients);
-  const supposed = useView((state) => state.supposed);
+  const previewedChange = useView((state) => state.previewedChange);
   const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
   const isSettled = useView(areMovesSettled);
   const isSearching = useView((state) => selectUserSearch(state) !== undefined);
@@ -207,19 +207,19 @@ export default function ShardGrid() {
   const table = useRef<HTMLTableElement>(null);
   useRovingTabIndex(table);
   const [foot, footHeight] = useFooterHeight();
-  const plan = sharded && config && planRebalance(sharded, config, supposed);
+  const plan = sharded && config && planRebalance(sharded, config, previewedChange);
   const rows = sharded?.shards.length ?? 0;
   const columns = (sharded?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
   useMessages(field, sharded !== undefined);
   const states = sharded?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
-  useEffect(() => () => services.store.setState({ supposed: undefined }), [services, states]);
+  useEffect(() => () => services.store.setState({ previewedChange: undefined }), [services, states]);
   const death = useMemo(
     () =>
       sharded === undefined || config === undefined
         ? undefined
-        : predictOutage(sharded, config.cluster, shops, supposed),
-    [sharded, config, shops, supposed],
+        : predictOutage(sharded, config.cluster, shops, previewedChange),
+    [sharded, config, shops, previewedChange],
   );
   if (sharded === undefined || config === undefined) return null;
   const standing = summarizeMachines(sharded);
@@ -274,7 +274,7 @@ export default function ShardGrid() {
               config={plan?.config ?? sharded.config}
               machines={machines}
               asides={asides.map(({ name }) => name)}
-              supposed={isPreviewing ? supposed : undefined}
+              previewedChange={isPreviewing ? previewedChange : undefined}
             />
           )}
           <tr>
@@ -301,7 +301,7 @@ export default function ShardGrid() {
                     isDying={dying.includes(id)}
                     isHidden={isHidden}
                     square={showsWork ? messagesPerSquare(sharded) : undefined}
-                    supposed={isPreviewing ? supposed : undefined}
+                    previewedChange={isPreviewing ? previewedChange : undefined}
                   />
                   {next === undefined || sides.length > 1 ? null : <PartitionHandle after={id} />}
                 </th>
@@ -355,7 +355,7 @@ export default function ShardGrid() {
       <GridFooter
         ref={foot}
         sharded={sharded}
-        supposed={isPreviewing ? supposed?.what : undefined}
+        previewedChange={isPreviewing ? previewedChange?.what : undefined}
         answers={[before ?? [], now ?? []].flat()}
         isCompared={before !== undefined}
         hasNewCopies={kept.some(({ to }) => to !== undefined)}

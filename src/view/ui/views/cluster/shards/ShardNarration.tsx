@@ -16,7 +16,7 @@ import { selectListedPreview } from "./useDisplayedSearch.ts";
 
 /** The story of the user's search, while the search panel shows its answer. */
 function selectSearchStory(state: ViewState): Story | undefined {
-  if (state.supposed !== undefined) return undefined;
+  if (state.previewedChange !== undefined) return undefined;
   if (state.resultStory !== undefined) return narrateShardResult(state, state.resultStory);
   const preview = selectListedPreview(state);
   const story = preview && narrateShardPreview(preview);
@@ -28,11 +28,11 @@ function selectSearchStory(state: ViewState): Story | undefined {
 /** Includes buttons for the suggested next steps. */
 export function ShardNarration() {
   const story = useEqualView((state) => selectSearchStory(state) ?? selectShardedStory(state));
-  const endsSteps = useView((state) => state.endsSteps && isShardOverview(state));
+  const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed && isShardOverview(state));
   const isOfResult = useView((state) => state.resultStory !== undefined);
   if (story === undefined) return null;
   if (isOfResult) return <StoryLayout story={story} below={null} isOfSearch />;
-  return <StoryLayout story={story} below={null} instead={endsSteps ? <WhatNextLink /> : undefined} />;
+  return <StoryLayout story={story} below={null} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
 }
 
 export function BackToShards() {

@@ -9,7 +9,7 @@ import { buildZoneMenu } from "./machineMenus.ts";
 
 interface ZoneProps {
   readonly sharded: ShardedClusterFrame;
-  readonly supposed: HypotheticalChange | undefined;
+  readonly previewedChange: HypotheticalChange | undefined;
 }
 
 interface BracketProps extends ZoneProps {
@@ -21,11 +21,12 @@ interface BracketProps extends ZoneProps {
 /**
  * A click opens the zone's menu. During an outage preview for another zone, it moves the preview to this one instead.
  */
-function Bracket({ sharded, supposed, zone, isNarrow }: BracketProps) {
+function Bracket({ sharded, previewedChange, zone, isNarrow }: BracketProps) {
   const services = useServices();
-  const isSupposed = supposed?.what === "dark" && supposed.zone === zone;
-  const isChoice = supposed?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
-  const choose = () => services.store.setState({ supposed: { what: "dark", zone } });
+  const isSupposed = previewedChange?.what === "dark" && previewedChange.zone === zone;
+  const isChoice =
+    previewedChange?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
+  const choose = () => services.store.setState({ previewedChange: { what: "dark", zone } });
   return (
     <HeaderMenuButton
       className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}

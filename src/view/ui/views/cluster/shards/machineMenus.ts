@@ -26,10 +26,10 @@ import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/r
  * Returns an action that opens a what-if preview, or closes it if given undefined. A lesson blocks previews that would
  * give away an answer.
  */
-export function createWhatIfAction(supposed: HypotheticalChange | undefined): (services: AppServices) => void {
+export function createWhatIfAction(previewedChange: HypotheticalChange | undefined): (services: AppServices) => void {
   return ({ store }) => {
     const held = getCompareBlockedReason(store.getState());
-    if (held === undefined) store.setState({ supposed });
+    if (held === undefined) store.setState({ previewedChange });
     else store.getState().notify(held);
   };
 }

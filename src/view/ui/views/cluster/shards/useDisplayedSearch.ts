@@ -49,5 +49,5 @@ export function selectListedPreview(state: ViewState): ShardPreview | undefined 
 
 /** Whether the grid underlines the replicas that the displayed search queried. */
 export function showsQueriedMarks(state: ViewState): boolean {
-  return state.showsMarks || isLessonOpen(state);
+  return state.showsProtocolMarks || isLessonOpen(state);
 }

@@ -35,7 +35,7 @@ function measuresNoMoves({ provided = [], ask }: Scene): boolean {
 
 export function useLessonMarks(): LessonMarks {
   const progress = useView(selectLessonProgress);
-  const script = useView(({ lesson }) => lesson?.inputs.commands) ?? [];
+  const script = useView(({ scenario }) => scenario?.inputs.commands) ?? [];
   const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
   const dying = script.flatMap(({ at, command }) =>
     command.kind === "crash" && stop !== undefined && at > stop && between(stop, at) <= IMMINENT_CRASH_WINDOW

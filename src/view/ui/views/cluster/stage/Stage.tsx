@@ -45,8 +45,8 @@ export function Stage() {
   const [isOpen, setOpen] = useState(false);
   const replicaCount = useView((state) => filterVoters(state.replicas).length);
   const isCourse = useView((state) => selectLessonProgress(state) !== undefined);
-  const showsMarks = useView((state) => state.showsMarks);
-  const presentsLesson = useView((state) => state.presents && hasLessonText(state));
+  const showsProtocolMarks = useView((state) => state.showsProtocolMarks);
+  const presentsLesson = useView((state) => state.isPresenting && hasLessonText(state));
   const isWatched = useView(isPreviewShown);
   // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
   const hasConflict = useView(
@@ -96,8 +96,8 @@ export function Stage() {
         </div>
         {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
       </section>
-      {presentsLesson && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsMarks} /> : null}
-      {showsMarks && !presentsLesson ? <Legend tooQuick={tooQuick} /> : null}
+      {presentsLesson && !isWatched ? <PresenterLegend tooQuick={tooQuick} isDetailed={showsProtocolMarks} /> : null}
+      {showsProtocolMarks && !presentsLesson ? <Legend tooQuick={tooQuick} /> : null}
     </>
   );
 }

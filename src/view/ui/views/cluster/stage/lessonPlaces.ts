@@ -8,22 +8,22 @@ import { findLiveLeader } from "../../../drawing/figures/replicaViewModel.ts";
 
 /** Returns undefined outside a lesson, and in a lesson that neither adds nor removes replicas. */
 export function reserveLessonPlaces(
-  state: Pick<ViewState, "lesson" | "course">,
+  state: Pick<ViewState, "scenario" | "lessonProgress">,
   frame: Frame,
 ): ReservedPlaces | undefined {
-  const lesson = state.lesson?.chapter === undefined ? state.lesson?.within?.lesson : state.lesson;
-  if (lesson === undefined || frame.sharded !== undefined) return undefined;
-  const initial = lesson.inputs.config.cluster.replicaCount;
+  const scenario = state.scenario?.lesson === undefined ? state.scenario?.suspendedLesson?.scenario : state.scenario;
+  if (scenario === undefined || frame.sharded !== undefined) return undefined;
+  const initial = scenario.inputs.config.cluster.replicaCount;
   let total = initial;
   let removes = false;
-  for (const { command } of lesson.inputs.commands) {
+  for (const { command } of scenario.inputs.commands) {
     if (command.kind === "addReplica" || command.kind === "replaceReplica") total += 1;
     if (command.kind === "changeMembers") total = Math.max(total, ...command.voters);
     removes ||= command.kind === "removeReplica" || command.kind === "changeMembers";
   }
   if (total === initial && !removes) return undefined;
   const progress = selectLessonProgress(state);
-  const told = progress?.chapter.scenes.slice(0, progress.at + (progress.step === "coming" ? 0 : 1)) ?? [];
+  const told = progress?.lesson.scenes.slice(0, progress.sceneIndex + (progress.step === "coming" ? 0 : 1)) ?? [];
   const announced = replicaIds(total)
     .slice(frame.replicas.length)
     .filter((id) => told.some(({ say, ask }) => `${say} ${ask?.words}`.includes(nameOf(id))));

@@ -89,7 +89,7 @@ function qualityEntries(from: Address, to: Address, network: NetworkConfig): Men
     choices: ends.map(([a, b]) => ({
       id: `tune-${a}`,
       name: `${shownName(a)} → ${shownName(b)}`,
-      perform: ({ store }) => store.getState().tuneLink(a, b),
+      perform: ({ store }) => store.getState().openLinkSettings(a, b),
     })),
   };
   const isOwn = ends.some(([a, b]) => linkQualityOverride(network, a, b) !== undefined);
@@ -134,7 +134,7 @@ export function buildClientMenu(clientId: ClientId, state: ViewState): readonly 
       ...panelEntries({
         id: "tune",
         name: `Settings for the link to ${shownName(home)}…`,
-        perform: ({ store }) => store.getState().tuneLink(clientId, home),
+        perform: ({ store }) => store.getState().openLinkSettings(clientId, home),
       }),
     );
   }

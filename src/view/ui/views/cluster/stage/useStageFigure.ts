@@ -45,13 +45,13 @@ const MESSAGE_HIT_RADIUS_PX = { mouse: 16, touch: 22 };
 
 /** State that must trigger a redraw even while paused. */
 const OBSERVED_STATE_KEYS = [
-  "hovered",
+  "hoveredReplica",
   "hoveredMessage",
   "selection",
-  "showsMarks",
-  "presents",
-  "course",
-  "sheetOpen",
+  "showsProtocolMarks",
+  "isPresenting",
+  "lessonProgress",
+  "isPanelOpen",
   "panel",
   "inspected",
 ] as const;
@@ -259,7 +259,7 @@ class StageController {
 
   #interestIn(frame: Frame): StageUiState {
     const state = this.#services.store.getState();
-    const { selection, hovered, hoveredMessage: message, showsMarks } = state;
+    const { selection, hoveredReplica: hovered, hoveredMessage: message, showsProtocolMarks } = state;
     this.#stops = resolveTabStops(frame, this.#stops);
     const progress = selectLessonProgress(state);
     const story = selectStory(state);
@@ -284,9 +284,9 @@ class StageController {
         ? { database: preset.shortTitle, name: preset.controllerName }
         : undefined,
       pull: this.#pullIn?.(frame),
-      scope: showsMarks ? "all" : state.presents ? "presented" : "plain",
+      scope: showsProtocolMarks ? "all" : state.isPresenting ? "presented" : "plain",
       following: followed,
-      readsLogs: !showsMarks && progress === undefined && story?.readsLogs === true,
+      readsLogs: !showsProtocolMarks && progress === undefined && story?.readsLogs === true,
       withheld: hasIndexOrRefresh(frame.config.cluster) ? selectWithheld(state) : undefined,
       trace: isTold ? story?.trace : undefined,
     };

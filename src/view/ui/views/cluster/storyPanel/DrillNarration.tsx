@@ -10,7 +10,7 @@ import { useRealRunView } from "../../../teaching/whatIf/useRealRunView.ts";
 import { StoryLayout } from "./StoryPanel.tsx";
 
 export default function DrillNarration(): ReactNode {
-  const isOfSearch = useView((state) => isPreviewShown(state) && state.picture === "stage");
+  const isOfSearch = useView((state) => isPreviewShown(state) && state.view === "stage");
   const ofSearch = useSearchStory();
   const story = useRealRunView((state) =>
     withDrillResult(ofSearch ?? selectShardedStory(state) ?? selectStory(state), state),

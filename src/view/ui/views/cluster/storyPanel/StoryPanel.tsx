@@ -22,7 +22,7 @@ export function WhatNextLink() {
   const { store } = useServices();
   return (
     <div className="steps-next">
-      <LinkButton onPress={() => store.setState({ endsSteps: false })}>What next?</LinkButton>
+      <LinkButton onPress={() => store.setState({ areSuggestionsDismissed: false })}>What next?</LinkButton>
     </div>
   );
 }
@@ -94,8 +94,8 @@ export function StoryLayout({ story, below, instead, isOfSearch = false }: Story
 /** The story of the run and its next step. */
 export function StoryPanel() {
   const story = useRealRunView(selectStory);
-  const isFresh = useView(({ undoRuns, lesson }) => undoRuns.length === 0 && lesson === undefined);
-  const endsSteps = useView((state) => state.endsSteps);
+  const isFresh = useView(({ undoRuns, scenario }) => undoRuns.length === 0 && scenario === undefined);
+  const areSuggestionsDismissed = useView((state) => state.areSuggestionsDismissed);
   const below = isFresh ? <FirstLessonLink /> : null;
-  return <StoryLayout story={story} below={below} instead={endsSteps ? <WhatNextLink /> : undefined} />;
+  return <StoryLayout story={story} below={below} instead={areSuggestionsDismissed ? <WhatNextLink /> : undefined} />;
 }

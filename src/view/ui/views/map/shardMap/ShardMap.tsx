@@ -47,8 +47,8 @@ function MapCommands() {
 }
 
 /** The query text if this answer belongs to a search in the lesson's script. Otherwise empty. */
-function scriptedQueryText({ lesson }: ViewState, { client, askedAt }: MergedAnswer): string {
-  const texts = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+function scriptedQueryText({ scenario }: ViewState, { client, askedAt }: MergedAnswer): string {
+  const texts = (scenario?.inputs.commands ?? []).flatMap(({ at, command }) =>
     command.kind === "search" && command.client === client && at === askedAt ? (command.text ?? []) : [],
   );
   return texts[0] ?? "";
@@ -84,7 +84,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const body = useRef<HTMLDivElement>(null);
   // A lesson's text is beside the map, whereas a presentation's is below it.
   const isNarrow = useMediaQuery(
-    useView(({ presents }) => (presents ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
+    useView(({ isPresenting }) => (isPresenting ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
   );
   const isTight = useColumnOverflow(body) || isNarrow;
   const digits = isNear && !isTold ? "Keys 1 to 9 set how many shards a search queries." : "";

@@ -50,7 +50,7 @@ function countStyle(count: number): CSSProperties & { readonly "--count": number
 
 export const CompactCluster = memo(function CompactCluster({ detail, figure }: ReplicaDetails): ReactNode {
   const sides = useSides();
-  const view = useView(({ picture }) => picture);
+  const view = useView(({ view }) => view);
   const highlighted = useHighlightedMember();
   const movedFocus = useRef<Address>(undefined);
   const renderMember = (member: ClusterMember): ReactNode => {

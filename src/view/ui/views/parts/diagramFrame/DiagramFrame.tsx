@@ -33,7 +33,7 @@ function useIsScrollable(region: RefObject<HTMLElement | null>): boolean {
 }
 
 export function DiagramFrame({ name, title, note, detail, figure, children }: DiagramFrameProps) {
-  const isScene = useView((state) => selectSceneDiagram(state) === state.picture);
+  const isScene = useView((state) => selectSceneDiagram(state) === state.view);
   const region = useRef<HTMLElement>(null);
   const isScrollable = useIsScrollable(region);
   // A lesson keeps the focus on its own text, also in the render between a diagram's scene and the next picture.

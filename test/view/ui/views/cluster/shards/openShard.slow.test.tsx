@@ -64,16 +64,16 @@ it.each([
   const { store } = await open(file, 6);
   // The product was chosen before the run had shards, and may belong to another shard.
   store.setState({ chosenItem: "p-001" });
-  store.getState().showPicture("logs");
+  store.getState().openView("logs");
   expect(store.getState().chosenItem).toBeUndefined();
   await vi.waitFor(() =>
     expect(store.getState()).toMatchObject({ shard, sharded: { shown: shard }, allShards: undefined }),
   );
   expect(selectShardedStory(store.getState())?.sentence).toMatch(sentence);
   await openShard({ store }, shard === 2 ? 0 : 2);
-  expect(store.getState().picture).toBe("logs");
+  expect(store.getState().view).toBe("logs");
   store.getState().showShard(undefined);
-  expect(store.getState().picture).toBe("stage");
+  expect(store.getState().view).toBe("stage");
 });
 
 it("names replicas after their machines, but only while the shard is shown", async () => {
@@ -89,7 +89,7 @@ it("names replicas after their machines, but only while the shard is shown", asy
   expect(shownName(replicaId(1))).toBe("m4");
   await SELECT_ACTIONS[4]?.perform(page);
   expect(store.getState().selection).toEqual({ kind: "replica", replicaId: 2 });
-  state.showPicture("drill");
+  state.openView("drill");
   expect(shownName(replicaId(1))).toBe("r1");
 });
 
@@ -239,7 +239,7 @@ it("starts a preset without the shards and the workload of a scenario", async ()
   const page = await open({ shards, workload: { writesPerSecond: 0 } }, 3);
   const scenario = loadBuiltInScenario("split-brain");
   if (scenario?.ok !== true) throw new Error("the scenario is missing");
-  page.store.setState({ lesson: builtInToLoadedScenario(scenario.value) });
+  page.store.setState({ scenario: builtInToLoadedScenario(scenario.value) });
   await startPreset(page, presetNamed("patroni"));
   const { config } = (await page.session.inputs()).inputs;
   expect([config.shards, config.workload]).toEqual([undefined, { ...firstPageRun(1).workload, askAgainAfter: 0 }]);

@@ -33,12 +33,17 @@ async function withSeventh(shards: Partial<ShardsConfig> = {}) {
   run.command({ kind: "addMachine" });
   const page = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
   const play = (name: string, at: number, step: LessonPhase) => {
-    const lesson = loadBuiltInLesson(name);
-    if ("problem" in lesson) throw new Error(lesson.problem);
-    const { chapter } = lesson;
+    const scenario = loadBuiltInLesson(name);
+    if ("problem" in scenario) throw new Error(scenario.problem);
+    const { lesson } = scenario;
     const answer = { reveal: ZERO, value: 2, curve: [], provided: [] };
-    const plan = chapter.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
-    act(() => page.store.setState({ lesson, course: { ...createLessonProgress(chapter, plan), at, step } }));
+    const plan = lesson.scenes.map(({ ask }) => ({ at: ZERO, answer: ask && answer }));
+    act(() =>
+      page.store.setState({
+        scenario,
+        lessonProgress: { ...createLessonProgress(lesson, plan), sceneIndex: at, step },
+      }),
+    );
   };
   return { ...page, run, play };
 }
@@ -49,7 +54,7 @@ it("hides replica moves until the question is answered", async () => {
   play("seventh-machine", 1, "asking");
   expect(table.queryByText(/^\d+%$/)).toBeNull();
   await user.click(screen.getByRole("button", { name: "What if one joins?" }));
-  expect(store.getState().supposed).toBeUndefined();
+  expect(store.getState().previewedChange).toBeUndefined();
   expect(store.getState().notice?.text).toMatch(/^That would give away an answer/);
   play("seventh-machine", 1, "answered");
   expect(table.getAllByText(/^\d+%$/)).toHaveLength(2);
@@ -63,10 +68,10 @@ it("blocks the shard map until the last question is answered, and keeps it read-
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-lesson"));
   await user.keyboard("v");
   expect(store.getState()).toMatchObject({
-    picture: "stage",
+    view: "stage",
     notice: { text: expect.stringMatching(/^That would give away an answer/) },
   });
-  act(() => store.getState().showPicture("map"));
+  act(() => store.getState().openView("map"));
   const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
   expect(map.getByRole("heading", { name: /^Each shard covers one area/ })).toBeInTheDocument();
   play("seventh-machine", 1, "answered");
@@ -105,10 +110,10 @@ it("opens the search panel during free exploration", async () => {
   const { play, store, user } = await withSeventh();
   await grid();
   play("one-dead-machine", 0, "said");
-  const { lesson, course } = store.getState();
-  if (lesson === undefined || course === undefined) throw new Error("No lesson is played.");
-  const free = { ...lesson, chapter: undefined, within: { lesson, left: course } };
-  act(() => store.setState({ lesson: free, course: undefined }));
+  const { scenario, lessonProgress } = store.getState();
+  if (scenario === undefined || lessonProgress === undefined) throw new Error("No lesson is played.");
+  const free = { ...scenario, lesson: undefined, suspendedLesson: { scenario, progress: lessonProgress } };
+  act(() => store.setState({ scenario: free, lessonProgress: undefined }));
   await user.keyboard("/");
   expect(await screen.findByRole("textbox", { name: "Search products" })).toHaveFocus();
 });

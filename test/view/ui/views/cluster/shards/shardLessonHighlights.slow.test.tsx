@@ -16,16 +16,16 @@ beforeEach(mockDesktopViewport);
 
 /** Renders a lesson's run. Returns a function that seeks to a scene or its answer. */
 async function opened(name: string) {
-  const lesson = loadBuiltInLesson(name);
-  if ("problem" in lesson) throw new Error(lesson.problem);
-  const { chapter, inputs } = lesson;
+  const scenario = loadBuiltInLesson(name);
+  if ("problem" in scenario) throw new Error(scenario.problem);
+  const { lesson, inputs } = scenario;
   const { shards } = inputs.config;
   if (shards === undefined) throw new Error(`${name} has no shards.`);
   const instant = (time: Micros | object): Micros => {
     if (typeof time !== "number") throw new Error(`${name} waits for an event.`);
     return time;
   };
-  const plan = chapter.scenes.map(({ at, ask }) => ({
+  const plan = lesson.scenes.map(({ at, ask }) => ({
     at: instant(at),
     answer: ask && { reveal: instant(ask.until), value: 0, curve: [], provided: [] },
   }));
@@ -34,7 +34,7 @@ async function opened(name: string) {
   const page = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
   return async (at: number, step: "said" | "asking" | "answered") => {
     const until = step === "answered" ? plan[at]?.answer?.reveal : plan[at]?.at;
-    if (until === undefined || (step !== "said" && chapter.scenes[at]?.ask === undefined))
+    if (until === undefined || (step !== "said" && lesson.scenes[at]?.ask === undefined))
       throw new Error("The scene asks nothing.");
     for (const timed of left.splice(0, left.findLastIndex((one) => one.at <= until) + 1)) {
       run.runUntil(timed.at);
@@ -42,7 +42,12 @@ async function opened(name: string) {
     }
     run.runUntil(until);
     await page.emit({ ...captureShardedFrame(run), playing: false });
-    act(() => page.store.setState({ lesson, course: { ...createLessonProgress(chapter, plan), at, step } }));
+    act(() =>
+      page.store.setState({
+        scenario,
+        lessonProgress: { ...createLessonProgress(lesson, plan), sceneIndex: at, step },
+      }),
+    );
   };
 }
 

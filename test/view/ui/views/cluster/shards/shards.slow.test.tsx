@@ -131,7 +131,7 @@ describe("a sharded cluster", () => {
     await screen.findByRole("heading", { name: "If m1 dies, all shards stay available." });
     run.command({ kind: "crash", replicaId: replicaId(1) });
     await emit(captureShardedFrame(run));
-    expect(store.getState().supposed).toBeUndefined();
+    expect(store.getState().previewedChange).toBeUndefined();
   });
 
   it("offers the leave preview only if the machine can leave", async () => {
@@ -466,7 +466,7 @@ describe("a sharded cluster", () => {
     await emit(captureShardedFrame(run, 3));
     expect(await screen.findByRole("region", { name: "Embedding map" })).toBeVisible();
     await user.keyboard("{Escape}{Escape}");
-    await waitFor(() => expect(store.getState().picture).toBe("stage"));
+    await waitFor(() => expect(store.getState().view).toBe("stage"));
   });
 
   it("marks lost items on the map", async () => {
@@ -476,7 +476,7 @@ describe("a sharded cluster", () => {
     const items = new ItemLedger(1).storeItems(seconds(0), states, INITIAL_HOLDINGS_CURSOR);
     items.truth[0] = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
     session.storeItemsNow = items;
-    act(() => services.store.getState().showPicture("map"));
+    act(() => services.store.getState().openView("map"));
     const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
     const signs = await map.findByRole("list", { name: "Map legend" });
     expect(signs).toHaveTextContent("lost");
@@ -526,10 +526,10 @@ describe("a sharded cluster", () => {
   it("is narrated in presenter mode", async () => {
     const { store } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
-    const presenting = { isBlack: false, began: 0, chapter: undefined, course: undefined, votes: {} };
-    const lecture: string = "lecture-1";
-    if (!isLectureId(lecture)) throw new Error("That names no lecture.");
-    const told = buildLectureView({ ...store.getState(), presenting: { ...presenting, lecture } });
+    const lecture = { isBlack: false, began: 0, timedLesson: undefined, timetableStart: undefined, votes: {} };
+    const id: string = "lecture-1";
+    if (!isLectureId(id)) throw new Error("That names no lecture.");
+    const told = buildLectureView({ ...store.getState(), lecture: { ...lecture, id } });
     expect(told?.title).toBe("The data is split into six shards on six machines.");
   });
 

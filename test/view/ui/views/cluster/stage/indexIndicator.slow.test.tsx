@@ -87,11 +87,11 @@ describe("the state of a replica's index", () => {
   });
 
   it("gives the facts but not the answer until a lesson's question is answered", async () => {
-    const lesson = lessonNamed("not-yet-searchable");
-    const { stopAt } = await lessonStops(lesson);
+    const scenario = lessonNamed("not-yet-searchable");
+    const { stopAt } = await lessonStops(scenario);
     const textAt = async (scene: number, step: LessonPhase) => {
-      const { course, frame } = await stopAt(scene, step);
-      return stateOf(frame, 1, selectWithheld({ lesson, course }))?.text;
+      const { lessonProgress, frame } = await stopAt(scene, step);
+      return stateOf(frame, 1, selectWithheld({ scenario, lessonProgress }))?.text;
     };
     expect(await textAt(0, "said")).toBe("240 stored, no refresh due");
     expect(await textAt(1, "coming")).toBe("1 write stored, next refresh in 0.9 s");

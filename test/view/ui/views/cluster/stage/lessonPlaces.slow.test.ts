@@ -11,13 +11,13 @@ import { findLayoutOverlaps } from "../../../../../support/layoutChecks.ts";
 import { lessonNamed, lessonStops } from "../../../../../support/lessonStops.ts";
 
 async function layOutStops(name: string) {
-  const lesson = lessonNamed(name);
-  const { stopAt } = await lessonStops(lesson);
+  const scenario = lessonNamed(name);
+  const { stopAt } = await lessonStops(scenario);
   const stops = [];
-  for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
+  for (const [at, { ask }] of scenario.lesson.scenes.entries()) {
     for (const step of ask ? (["asking", "answered"] as const) : (["said"] as const)) {
-      const { course, frame } = await stopAt(at, step);
-      const reserved = reserveLessonPlaces({ lesson, course }, frame);
+      const { lessonProgress, frame } = await stopAt(at, step);
+      const reserved = reserveLessonPlaces({ scenario, lessonProgress }, frame);
       const input = { ...buildStageInput(withCurrentMembers(frame), "plain"), reserved };
       stops.push({ step, frame, layout: computeFullLayout({ width: 1040, height: 400 }, input) });
     }

@@ -559,7 +559,12 @@ describe("a presented stage", () => {
   it("distinguishes uncommitted entries, and explains only the symbols of the simple view", async () => {
     const { services, emit } = await renderStage({ frame: electionOfFive });
     act(() =>
-      services.store.setState({ presents: true, lesson: createSandboxScenario(), showsMarks: false, sheetOpen: false }),
+      services.store.setState({
+        isPresenting: true,
+        scenario: createSandboxScenario(),
+        showsProtocolMarks: false,
+        isPanelOpen: false,
+      }),
     );
     await emit();
     expect(figure(/^replica r1/).querySelectorAll('[data-state="appended"]')).toHaveLength(2);

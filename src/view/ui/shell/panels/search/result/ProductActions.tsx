@@ -32,7 +32,8 @@ export function ProductActions({ item, comparison, replicaId }: ProductActionsPr
   const why = useEqualView(({ feed }) => comparison && cell && findWhyQuestion(comparison, cell, item.id, feed));
   const { askWhy } = store.getState();
   const findSimilar = (): void => setQuery({ store }, createSimilarItemsQuery(item));
-  const showHistory = (): void => store.setState({ chosenItem: item.id, sheetOpen: false, ...withViews(["history"]) });
+  const showHistory = (): void =>
+    store.setState({ chosenItem: item.id, isPanelOpen: false, ...withViews(["history"]) });
   return (
     <div className="buttons">
       <Button onClick={findSimilar}>Find similar</Button>
