@@ -8,9 +8,11 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }
 
-/** Returns `value`, which must be present; throws {@link InvariantError} with the name `what` when it is missing. */
-export function present<T>(value: T | undefined | null, what: string): T {
-  if (value === undefined || value === null) throw new InvariantError(`${what} is missing`);
+/**
+ * Returns `value`, which must be present; throws {@link InvariantError} with the name `description` when it is missing.
+ */
+export function present<T>(value: T | undefined | null, description: string): T {
+  if (value === undefined || value === null) throw new InvariantError(`${description} is missing`);
   return value;
 }
 

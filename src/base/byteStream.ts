@@ -12,7 +12,7 @@ const BYTES_PER_CALL = 8_192;
 /** Number of bytes that {@link ByteWriter.varint} writes for `value`. */
 export function varintLength(value: number): number {
   let length = 1;
-  for (let rest = value; rest >= 128; rest = Math.floor(rest / 128)) length += 1;
+  for (let remaining = value; remaining >= 128; remaining = Math.floor(remaining / 128)) length += 1;
   return length;
 }
 
@@ -29,26 +29,26 @@ export class ByteWriter {
   /** Writes an integer from 0 to 2^53, seven bits to the byte, the lowest first. */
   varint(value: number): void {
     this.reserve(8);
-    let rest = value;
-    while (rest >= 128) {
-      this.bytes[this.length] = (rest % 128) + 128;
+    let remaining = value;
+    while (remaining >= 128) {
+      this.bytes[this.length] = (remaining % 128) + 128;
       this.length += 1;
-      rest = Math.floor(rest / 128);
+      remaining = Math.floor(remaining / 128);
     }
-    this.bytes[this.length] = rest;
+    this.bytes[this.length] = remaining;
     this.length += 1;
   }
 
   float(value: number): void {
     floatBytes.setFloat64(0, value, true);
-    for (let at = 0; at < 8; at += 1) this.byte(floatBytes.getUint8(at));
+    for (let index = 0; index < 8; index += 1) this.byte(floatBytes.getUint8(index));
   }
 
   /** Everything written so far, as a text of characters below 256. */
   finish(): string {
     let text = "";
-    for (let at = 0; at < this.length; at += BYTES_PER_CALL) {
-      text += String.fromCharCode(...this.bytes.subarray(at, Math.min(at + BYTES_PER_CALL, this.length)));
+    for (let offset = 0; offset < this.length; offset += BYTES_PER_CALL) {
+      text += String.fromCharCode(...this.bytes.subarray(offset, Math.min(offset + BYTES_PER_CALL, this.length)));
     }
     return text;
   }
@@ -63,16 +63,16 @@ export class ByteWriter {
 
 export class ByteReader {
   private readonly bytes: string;
-  private at = 0;
+  private offset = 0;
 
   constructor(bytes: string) {
     this.bytes = bytes;
   }
 
   byte(): number {
-    assert(this.at < this.bytes.length, "the bytes end too early");
-    this.at += 1;
-    return this.bytes.charCodeAt(this.at - 1);
+    assert(this.offset < this.bytes.length, "the bytes end too early");
+    this.offset += 1;
+    return this.bytes.charCodeAt(this.offset - 1);
   }
 
   varint(): number {
@@ -89,7 +89,7 @@ export class ByteReader {
   }
 
   float(): number {
-    for (let at = 0; at < 8; at += 1) floatBytes.setUint8(at, this.byte());
+    for (let index = 0; index < 8; index += 1) floatBytes.setUint8(index, this.byte());
     return floatBytes.getFloat64(0, true);
   }
 }

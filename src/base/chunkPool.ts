@@ -39,8 +39,8 @@ class InternTable<Value> {
   private readonly values: Value[] = [];
 
   numberOf(value: Value): number {
-    const known = this.numbers.get(value);
-    if (known !== undefined) return known;
+    const existingNumber = this.numbers.get(value);
+    if (existingNumber !== undefined) return existingNumber;
     this.numbers.set(value, this.values.length);
     return this.values.push(value) - 1;
   }
@@ -67,8 +67,8 @@ class ReferenceTable {
   }
 
   numberOf(value: object): number {
-    const known = this.numbers.get(value);
-    if (known !== undefined) return known;
+    const existingNumber = this.numbers.get(value);
+    if (existingNumber !== undefined) return existingNumber;
     const number = this.equalTo(value) ?? this.values.push(value) - 1;
     this.numbers.set(value, number);
     return number;
@@ -82,10 +82,10 @@ class ReferenceTable {
   private equalTo(value: object): number | undefined {
     const key = typeof value === "function" ? undefined : this.rules.keyOf(value);
     if (key === undefined) return undefined;
-    const alike = this.byKey.get(key) ?? [];
-    const equal = alike.find((number) => deepEqual(this.values[number], value));
-    if (equal === undefined && alike.length < MAX_CANDIDATES_PER_KEY)
-      this.byKey.set(key, [...alike, this.values.length]);
+    const sameKeyNumbers = this.byKey.get(key) ?? [];
+    const equal = sameKeyNumbers.find((number) => deepEqual(this.values[number], value));
+    if (equal === undefined && sameKeyNumbers.length < MAX_CANDIDATES_PER_KEY)
+      this.byKey.set(key, [...sameKeyNumbers, this.values.length]);
     return equal;
   }
 }
@@ -109,8 +109,8 @@ export class ChunkPool {
   private readonly rules: PackRules;
   private readonly shapes: ObjectShape[] = [];
   private readonly shapesByNames = new Map<string, ObjectShape[]>();
-  private readonly stretches = new Map<string, PackedChunk>();
-  private shared: ReadonlySet<PackedChunk> = new Set();
+  private readonly chunksByBytes = new Map<string, PackedChunk>();
+  private sharedChunks: ReadonlySet<PackedChunk> = new Set();
   /**
    * The chunks of the last packed state, most of which the next state reuses. Each is keyed by its first element, or
    * its first value for a map.
@@ -130,56 +130,58 @@ export class ChunkPool {
     return present(this.shapes[id], "a shape");
   }
 
-  /** The shape of `value`. `guess` is the one that it probably has, which saves a look-up. */
-  shapeOf(value: object, guess: ObjectShape | undefined): ObjectShape {
+  /** The shape of `value`. `likelyShape` is the one that it probably has, which saves a look-up. */
+  shapeOf(value: object, likelyShape: ObjectShape | undefined): ObjectShape {
     const prototype: object | null = Object.getPrototypeOf(value);
-    if (guess !== undefined && guess.prototype === prototype && hasNames(value, guess.names)) return guess;
+    if (likelyShape !== undefined && likelyShape.prototype === prototype && hasNames(value, likelyShape.names))
+      return likelyShape;
     const names = Object.keys(value);
     const key = names.join();
-    const alike = this.shapesByNames.get(key) ?? [];
+    const sameKeyShapes = this.shapesByNames.get(key) ?? [];
     // Names may have commas in them, so the key alone does not decide.
-    const known = alike.find((shape) => shape.prototype === prototype && hasNames(value, shape.names));
-    if (known !== undefined) return known;
+    const existing = sameKeyShapes.find((shape) => shape.prototype === prototype && hasNames(value, shape.names));
+    if (existing !== undefined) return existing;
     const isUnique = this.rules.isUnique(value);
     const shape = { id: this.shapes.length, prototype, names, template: templateOf(value), isUnique };
     this.shapes.push(shape);
-    this.shapesByNames.set(key, [...alike, shape]);
+    this.shapesByNames.set(key, [...sameKeyShapes, shape]);
     return shape;
   }
 
   stretch(bytes: string, length: number): PackedChunk {
-    const known = this.stretches.get(bytes);
-    if (known !== undefined) return known;
-    const stretch = { bytes, length };
-    this.stretches.set(bytes, stretch);
-    return stretch;
+    const existing = this.chunksByBytes.get(bytes);
+    if (existing !== undefined) return existing;
+    const chunk = { bytes, length };
+    this.chunksByBytes.set(bytes, chunk);
+    return chunk;
   }
 
   /** True if several graphs used the chunk at the last call of {@link retain}. */
-  isShared(stretch: PackedChunk): boolean {
-    return this.shared.has(stretch);
+  isShared(chunk: PackedChunk): boolean {
+    return this.sharedChunks.has(chunk);
   }
 
   /** Takes the chunks of each graph, and drops all others. Returns the approximate size of the rest, in bytes. */
   retain(graphs: readonly Iterable<PackedChunk>[]): number {
-    const used = new Set<PackedChunk>();
-    const shared = new Set<PackedChunk>();
-    for (const graph of graphs) for (const stretch of new Set(graph)) (used.has(stretch) ? shared : used).add(stretch);
-    this.shared = shared;
-    for (const [text, stretch] of this.stretches) if (!used.has(stretch)) this.stretches.delete(text);
+    const usedChunks = new Set<PackedChunk>();
+    const sharedChunks = new Set<PackedChunk>();
+    for (const graph of graphs)
+      for (const chunk of new Set(graph)) (usedChunks.has(chunk) ? sharedChunks : usedChunks).add(chunk);
+    this.sharedChunks = sharedChunks;
+    for (const [text, chunk] of this.chunksByBytes) if (!usedChunks.has(chunk)) this.chunksByBytes.delete(text);
     let bytes = 0;
-    for (const stretch of used) bytes += stretch.bytes.length + BYTES_PER_CHUNK;
+    for (const chunk of usedChunks) bytes += chunk.bytes.length + BYTES_PER_CHUNK;
     return bytes;
   }
 }
 
 function hasNames(value: object, names: readonly string[]): boolean {
-  let at = 0;
+  let index = 0;
   for (const name in value) {
-    if (names[at] !== name) return false;
-    at += 1;
+    if (names[index] !== name) return false;
+    index += 1;
   }
-  return at === names.length;
+  return index === names.length;
 }
 
 function templateOf(value: object): Record<string, unknown> {

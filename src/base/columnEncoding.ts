@@ -27,25 +27,25 @@ function unzigzag(value: number): number {
 function chooseEncoding(values: readonly number[]) {
   const lengths = [0, 0, 0, 0];
   const numbers = new Map<number, number>();
-  let before = 0;
+  let previous = 0;
   let last = Number.NaN;
-  let run = 0;
+  let runLength = 0;
   const endRun = () => {
-    if (run > 0)
-      lengths[Encoding.runs] = (lengths[Encoding.runs] ?? 0) + varintLength(zigzag(last)) + varintLength(run);
+    if (runLength > 0)
+      lengths[Encoding.runs] = (lengths[Encoding.runs] ?? 0) + varintLength(zigzag(last)) + varintLength(runLength);
   };
   for (const value of values) {
-    const difference = value - before;
-    before = value;
+    const difference = value - previous;
+    previous = value;
     lengths[Encoding.values] = (lengths[Encoding.values] ?? 0) + varintLength(zigzag(value));
     lengths[Encoding.differences] = (lengths[Encoding.differences] ?? 0) + varintLength(zigzag(difference));
     if (numbers.size <= MAX_DICTIONARY_SIZE && !numbers.has(difference)) numbers.set(difference, numbers.size);
     if (difference !== last) {
       endRun();
       last = difference;
-      run = 0;
+      runLength = 0;
     }
-    run += 1;
+    runLength += 1;
   }
   endRun();
   let dictionary = values.length;
@@ -55,35 +55,35 @@ function chooseEncoding(values: readonly number[]) {
 }
 
 /** Writes `values`, whose magnitudes are at most {@link MAX_INTEGER}. */
-function writeIntegers(out: ByteWriter, values: readonly number[]): void {
-  out.varint(values.length);
+function writeIntegers(writer: ByteWriter, values: readonly number[]): void {
+  writer.varint(values.length);
   if (values.length === 0) return;
   const { way, numbers } = chooseEncoding(values);
-  out.byte(way);
+  writer.byte(way);
   if (way === Encoding.values) {
-    for (const value of values) out.varint(zigzag(value));
+    for (const value of values) writer.varint(zigzag(value));
     return;
   }
-  const differences = values.map((value, at) => value - (values[at - 1] ?? 0));
+  const differences = values.map((value, index) => value - (values[index - 1] ?? 0));
   if (way === Encoding.differences) {
-    for (const difference of differences) out.varint(zigzag(difference));
+    for (const difference of differences) writer.varint(zigzag(difference));
   } else if (way === Encoding.runs) {
-    writeRuns(out, differences);
+    writeRuns(writer, differences);
   } else {
-    out.varint(numbers.size);
-    for (const difference of numbers.keys()) out.varint(zigzag(difference));
-    for (const difference of differences) out.byte(present(numbers.get(difference), "a difference's number"));
+    writer.varint(numbers.size);
+    for (const difference of numbers.keys()) writer.varint(zigzag(difference));
+    for (const difference of differences) writer.byte(present(numbers.get(difference), "a difference's number"));
   }
 }
 
-function writeRuns(out: ByteWriter, differences: readonly number[]): void {
-  for (let at = 0; at < differences.length; ) {
-    const difference = present(differences[at], "a difference");
-    let end = at + 1;
+function writeRuns(writer: ByteWriter, differences: readonly number[]): void {
+  for (let index = 0; index < differences.length; ) {
+    const difference = present(differences[index], "a difference");
+    let end = index + 1;
     while (differences[end] === difference) end += 1;
-    out.varint(zigzag(difference));
-    out.varint(end - at);
-    at = end;
+    writer.varint(zigzag(difference));
+    writer.varint(end - index);
+    index = end;
   }
 }
 
@@ -91,16 +91,16 @@ function readIntegers(from: ByteReader): number[] {
   const length = from.varint();
   const values: number[] = [];
   if (length === 0) return values;
-  const way = from.byte();
-  if (way === Encoding.runs) readRuns(from, length, values);
-  else if (way === Encoding.dictionary) readDictionary(from, length, values);
+  const encoding = from.byte();
+  if (encoding === Encoding.runs) readRuns(from, length, values);
+  else if (encoding === Encoding.dictionary) readDictionary(from, length, values);
   else while (values.length < length) values.push(unzigzag(from.varint()));
-  if (way === Encoding.values) return values;
+  if (encoding === Encoding.values) return values;
   let value = 0;
   // A loop by index, since this takes most of the time of reading a packed state.
-  for (let at = 0; at < length; at += 1) {
-    value += values[at] ?? 0;
-    values[at] = value;
+  for (let index = 0; index < length; index += 1) {
+    value += values[index] ?? 0;
+    values[index] = value;
   }
   return values;
 }
@@ -108,7 +108,7 @@ function readIntegers(from: ByteReader): number[] {
 function readRuns(from: ByteReader, length: number, differences: number[]): void {
   while (differences.length < length) {
     const difference = unzigzag(from.varint());
-    for (let left = from.varint(); left > 0; left -= 1) differences.push(difference);
+    for (let remaining = from.varint(); remaining > 0; remaining -= 1) differences.push(difference);
   }
 }
 
@@ -153,11 +153,11 @@ export class Column {
     return present(this.floats[this.floatsRead - 1], "a float");
   }
 
-  write(out: ByteWriter): void {
-    writeIntegers(out, this.tags);
-    writeIntegers(out, this.integers);
-    out.varint(this.floats.length);
-    for (const value of this.floats) out.float(value);
+  write(writer: ByteWriter): void {
+    writeIntegers(writer, this.tags);
+    writeIntegers(writer, this.integers);
+    writer.varint(this.floats.length);
+    for (const value of this.floats) writer.float(value);
   }
 
   static read(from: ByteReader): Column {

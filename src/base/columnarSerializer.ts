@@ -38,7 +38,8 @@ export class Sequence {
   expand(): object {
     if (!this.isMap) return this.elements.slice();
     const map = new Map<unknown, unknown>();
-    for (let at = 0; at < this.elements.length; at += 2) map.set(this.elements[at], this.elements[at + 1]);
+    for (let index = 0; index < this.elements.length; index += 2)
+      map.set(this.elements[index], this.elements[index + 1]);
     return map;
   }
 }
@@ -51,7 +52,7 @@ export class ColumnarWriter {
   private readonly fields: (readonly Column[] | undefined)[] = [];
   private readonly root: Column;
   private readonly numbers = new Map<object, number>();
-  private guess: ObjectShape | undefined;
+  private likelyShape: ObjectShape | undefined;
   /** A digest of the integers, texts and sizes written since a caller last set it to 0. */
   mark = 0;
   /** The sequences found in the written values. The caller writes their elements, since many graphs share them. */
@@ -63,18 +64,18 @@ export class ColumnarWriter {
   }
 
   write(value: unknown): void {
-    this.put(value, this.root);
+    this.writeValue(value, this.root);
   }
 
-  /** Writes the element of `list` at `at`, or a mark if `list` has none there. */
-  writeElement(list: readonly unknown[], at: number): void {
-    this.putElement(list, at, this.root);
+  /** Writes the element of `list` at `index`, or a mark if `list` has none there. */
+  writeElement(list: readonly unknown[], index: number): void {
+    this.putElement(list, index, this.root);
   }
 
   finish(): string {
-    const out = new ByteWriter();
-    for (const column of this.columns) column.write(out);
-    return out.finish();
+    const writer = new ByteWriter();
+    for (const column of this.columns) column.write(writer);
+    return writer.finish();
   }
 
   private newColumn(): Column {
@@ -83,12 +84,12 @@ export class ColumnarWriter {
     return column;
   }
 
-  private innerOf(column: Column, at: number): Column {
-    const known = column.inner[at];
-    if (known !== undefined) return known;
-    const inner = this.newColumn();
-    column.inner[at] = inner;
-    return inner;
+  private innerOf(column: Column, index: number): Column {
+    const existing = column.inner[index];
+    if (existing !== undefined) return existing;
+    const innerColumn = this.newColumn();
+    column.inner[index] = innerColumn;
+    return innerColumn;
   }
 
   private noteInteger(column: Column, tag: number, value: number): void {
@@ -98,7 +99,7 @@ export class ColumnarWriter {
     this.mark ^= this.mark >>> 15;
   }
 
-  private put(value: unknown, column: Column): void {
+  private writeValue(value: unknown, column: Column): void {
     switch (typeof value) {
       case "number":
         this.putNumber(value, column);
@@ -138,9 +139,9 @@ export class ColumnarWriter {
       this.noteInteger(column, Tag.kept, this.pool.kept.numberOf(value));
       return;
     }
-    const known = this.numbers.get(value);
-    if (known !== undefined) {
-      this.noteInteger(column, Tag.again, this.numbers.size - known);
+    const existingNumber = this.numbers.get(value);
+    if (existingNumber !== undefined) {
+      this.noteInteger(column, Tag.again, this.numbers.size - existingNumber);
       return;
     }
     this.numbers.set(value, this.numbers.size);
@@ -152,12 +153,12 @@ export class ColumnarWriter {
     } else if (value instanceof Map) {
       this.noteInteger(column, Tag.map, value.size);
       for (const [key, element] of value) {
-        this.put(key, this.innerOf(column, 0));
-        this.put(element, this.innerOf(column, 1));
+        this.writeValue(key, this.innerOf(column, 0));
+        this.writeValue(element, this.innerOf(column, 1));
       }
     } else if (value instanceof Set) {
       this.noteInteger(column, Tag.set, value.size);
-      for (const element of value) this.put(element, this.innerOf(column, 0));
+      for (const element of value) this.writeValue(element, this.innerOf(column, 0));
     } else if (value instanceof Uint8Array) {
       this.noteInteger(column, Tag.bytes, value.length);
       for (const byte of value) column.integers.push(byte);
@@ -170,31 +171,31 @@ export class ColumnarWriter {
     this.noteInteger(column, Tag.list, list.length);
     if (list.length === 0) return;
     const elements = this.innerOf(column, 0);
-    for (let at = 0; at < list.length; at += 1) this.putElement(list, at, elements);
+    for (let index = 0; index < list.length; index += 1) this.putElement(list, index, elements);
   }
 
-  private putElement(list: readonly unknown[], at: number, column: Column): void {
-    const element = list[at];
-    if (element === undefined && !(at in list)) column.tags.push(Tag.hole);
-    else this.put(element, column);
+  private putElement(list: readonly unknown[], index: number, column: Column): void {
+    const element = list[index];
+    if (element === undefined && !(index in list)) column.tags.push(Tag.hole);
+    else this.writeValue(element, column);
   }
 
   private putFields(value: object, column: Column): void {
     assert(!ArrayBuffer.isView(value), "of typed arrays only bytes can be packed");
-    const shape = this.pool.shapeOf(value, this.guess);
-    this.guess = shape;
+    const shape = this.pool.shapeOf(value, this.likelyShape);
+    this.likelyShape = shape;
     column.tags.push(Tag.object + shape.id);
     const columns = this.fieldsOf(shape);
-    let at = 0;
+    let index = 0;
     for (const field of Object.values(value)) {
-      this.put(field, present(columns[at], "a field's column"));
-      at += 1;
+      this.writeValue(field, present(columns[index], "a field's column"));
+      index += 1;
     }
   }
 
   private fieldsOf({ id, names }: ObjectShape): readonly Column[] {
-    const known = this.fields[id];
-    if (known !== undefined) return known;
+    const existing = this.fields[id];
+    if (existing !== undefined) return existing;
     const columns = names.map(() => this.newColumn());
     this.fields[id] = columns;
     return columns;
@@ -206,17 +207,18 @@ export class InternedObjects {
   private readonly byNumbers = new Map<number, object[]>();
   size = 0;
 
-  /** Returns the stored object that equals `made`. If there is none, stores and returns `made`. */
-  one(made: object): object {
-    let mark = 0;
-    for (const field of Object.values(made)) if (typeof field === "number") mark = Math.imul(mark ^ field, 0x9e3779b1);
-    const alike = this.byNumbers.get(mark);
-    const known = alike?.find((other) => deepEqual(other, made));
-    if (known !== undefined) return known;
-    if (alike === undefined) this.byNumbers.set(mark, [made]);
-    else alike.push(made);
+  /** Returns the stored object that equals `value`. If there is none, stores and returns `value`. */
+  one(value: object): object {
+    let digest = 0;
+    for (const field of Object.values(value))
+      if (typeof field === "number") digest = Math.imul(digest ^ field, 0x9e3779b1);
+    const sameDigestObjects = this.byNumbers.get(digest);
+    const existing = sameDigestObjects?.find((candidate) => deepEqual(candidate, value));
+    if (existing !== undefined) return existing;
+    if (sameDigestObjects === undefined) this.byNumbers.set(digest, [value]);
+    else sameDigestObjects.push(value);
     this.size += 1;
-    return made;
+    return value;
   }
 }
 
@@ -226,12 +228,12 @@ export class ColumnarReader {
   private readonly from: ByteReader;
   private readonly fields: (readonly Column[] | undefined)[] = [];
   private readonly root: Column;
-  private readonly made: object[] = [];
+  private readonly decodedObjects: object[] = [];
   private readonly uniques: InternedObjects;
-  private readonly sequence: (at: number) => object;
+  private readonly sequence: (index: number) => object;
 
   /** `sequence` returns the array or map for the {@link Sequence} that was written as number `at`, from 0. */
-  constructor(pool: ChunkPool, bytes: string, uniques: InternedObjects, sequence: (at: number) => object) {
+  constructor(pool: ChunkPool, bytes: string, uniques: InternedObjects, sequence: (index: number) => object) {
     this.pool = pool;
     this.uniques = uniques;
     this.from = new ByteReader(bytes);
@@ -240,22 +242,22 @@ export class ColumnarReader {
   }
 
   read(): unknown {
-    return this.take(this.root);
+    return this.readValue(this.root);
   }
 
   readElement(list: unknown[]): void {
     this.takeElement(list, this.root);
   }
 
-  private innerOf(column: Column, at: number): Column {
-    const known = column.inner[at];
-    if (known !== undefined) return known;
-    const inner = Column.read(this.from);
-    column.inner[at] = inner;
-    return inner;
+  private innerOf(column: Column, index: number): Column {
+    const existing = column.inner[index];
+    if (existing !== undefined) return existing;
+    const innerColumn = Column.read(this.from);
+    column.inner[index] = innerColumn;
+    return innerColumn;
   }
 
-  private take(column: Column): unknown {
+  private readValue(column: Column): unknown {
     const tag = column.nextTag();
     switch (tag) {
       case Tag.integer:
@@ -275,15 +277,15 @@ export class ColumnarReader {
       case Tag.kept:
         return this.pool.kept.valueOf(column.nextInteger());
       case Tag.again:
-        return present(this.made[this.made.length - column.nextInteger()], "what was met before");
+        return present(this.decodedObjects[this.decodedObjects.length - column.nextInteger()], "what was met before");
       default:
         return tag >= Tag.object ? this.takeFields(tag - Tag.object) : this.takeCollection(tag, column);
     }
   }
 
-  private keep<Made extends object>(made: Made): Made {
-    this.made.push(made);
-    return made;
+  private register<Decoded extends object>(value: Decoded): Decoded {
+    this.decodedObjects.push(value);
+    return value;
   }
 
   private takeCollection(tag: number, column: Column): object {
@@ -292,34 +294,34 @@ export class ColumnarReader {
       case Tag.list:
         return this.takeList(size, column);
       case Tag.map: {
-        const map = this.keep(new Map<unknown, unknown>());
-        for (let at = 0; at < size; at += 1) {
-          const key = this.take(this.innerOf(column, 0));
-          map.set(key, this.take(this.innerOf(column, 1)));
+        const map = this.register(new Map<unknown, unknown>());
+        for (let index = 0; index < size; index += 1) {
+          const key = this.readValue(this.innerOf(column, 0));
+          map.set(key, this.readValue(this.innerOf(column, 1)));
         }
         return map;
       }
       case Tag.set: {
-        const set = this.keep(new Set<unknown>());
-        for (let at = 0; at < size; at += 1) set.add(this.take(this.innerOf(column, 0)));
+        const set = this.register(new Set<unknown>());
+        for (let index = 0; index < size; index += 1) set.add(this.readValue(this.innerOf(column, 0)));
         return set;
       }
       case Tag.bytes: {
-        const bytes = this.keep(new Uint8Array(size));
-        for (let at = 0; at < size; at += 1) bytes[at] = column.nextInteger();
+        const bytes = this.register(new Uint8Array(size));
+        for (let index = 0; index < size; index += 1) bytes[index] = column.nextInteger();
         return bytes;
       }
       default:
         assert(tag === Tag.sequence, `tag ${tag} is unknown`);
-        return this.keep(this.sequence(size));
+        return this.register(this.sequence(size));
     }
   }
 
   private takeList(length: number, column: Column): unknown[] {
-    const list: unknown[] = this.keep([]);
+    const list: unknown[] = this.register([]);
     if (length === 0) return list;
     const elements = this.innerOf(column, 0);
-    for (let at = 0; at < length; at += 1) this.takeElement(list, elements);
+    for (let index = 0; index < length; index += 1) this.takeElement(list, elements);
     return list;
   }
 
@@ -328,26 +330,28 @@ export class ColumnarReader {
       column.nextTag();
       list.length += 1;
     } else {
-      list.push(this.take(column));
+      list.push(this.readValue(column));
     }
   }
 
   private takeFields(id: number): object {
     const { names, prototype, template, isUnique } = this.pool.shape(id);
     const isPlain = prototype === Object.prototype;
-    const made: Record<string, unknown> = isPlain ? { ...template } : Object.assign(Object.create(prototype), template);
-    const number = this.made.push(made) - 1;
+    const object: Record<string, unknown> = isPlain
+      ? { ...template }
+      : Object.assign(Object.create(prototype), template);
+    const number = this.decodedObjects.push(object) - 1;
     let columns = this.fields[id];
     if (columns === undefined) {
       columns = names.map(() => Column.read(this.from));
       this.fields[id] = columns;
     }
-    for (let at = 0; at < names.length; at += 1) {
-      made[present(names[at], "a name")] = this.take(present(columns[at], "a field's column"));
+    for (let index = 0; index < names.length; index += 1) {
+      object[present(names[index], "a name")] = this.readValue(present(columns[index], "a field's column"));
     }
-    if (!isUnique) return made;
-    const one = this.uniques.one(made);
-    this.made[number] = one;
-    return one;
+    if (!isUnique) return object;
+    const canonical = this.uniques.one(object);
+    this.decodedObjects[number] = canonical;
+    return canonical;
   }
 }

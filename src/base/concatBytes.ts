@@ -1,9 +1,9 @@
 export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const whole = new Uint8Array(chunks.reduce((length, portion) => length + portion.length, 0));
-  let at = 0;
-  for (const portion of chunks) {
-    whole.set(portion, at);
-    at += portion.length;
+  const result = new Uint8Array(chunks.reduce((length, chunk) => length + chunk.length, 0));
+  let offset = 0;
+  for (const chunk of chunks) {
+    result.set(chunk, offset);
+    offset += chunk.length;
   }
-  return whole;
+  return result;
 }

@@ -31,48 +31,48 @@ class Copier {
 
   copy(value: unknown): unknown {
     if (typeof value !== "object" || value === null) return value;
-    const known = this.#copies.get(value);
-    if (known !== undefined) return known;
+    const existing = this.#copies.get(value);
+    if (existing !== undefined) return existing;
     return this.#isShared(value) ? value : this.#copyObject(value);
   }
 
   #copyObject(value: object): object {
     if (Array.isArray(value)) return this.#copyArray(value);
     if (value instanceof Map) return this.#copyMap(value);
-    if (value instanceof Set) return this.#keep(value, new Set([...value].map((element) => this.copy(element))));
-    if (value instanceof Uint8Array) return this.#keep(value, value.slice());
-    const copied = this.#keep(value, shallowCopy(value));
+    if (value instanceof Set) return this.#register(value, new Set([...value].map((element) => this.copy(element))));
+    if (value instanceof Uint8Array) return this.#register(value, value.slice());
+    const clone = this.#register(value, shallowCopy(value));
     for (const [name, field] of Object.entries(value)) {
-      if (typeof field === "object" && field !== null) Reflect.set(copied, name, this.copy(field));
+      if (typeof field === "object" && field !== null) Reflect.set(clone, name, this.copy(field));
     }
-    return copied;
+    return clone;
   }
 
   #copyArray(value: readonly unknown[]): object {
     if (this.#isSame(value[0])) {
       const isLong = this.#putsAside && value.length >= MIN_SEQUENCE_LENGTH;
-      return this.#keep(value, isLong ? new Sequence(value.slice(), false) : value.slice());
+      return this.#register(value, isLong ? new Sequence(value.slice(), false) : value.slice());
     }
-    const copied: unknown[] = [];
-    this.#keep(value, copied);
-    for (let at = 0; at < value.length; at += 1) {
-      const element = value[at];
-      if (element !== undefined || at in value) copied.push(this.copy(element));
-      else copied.length += 1;
+    const clone: unknown[] = [];
+    this.#register(value, clone);
+    for (let index = 0; index < value.length; index += 1) {
+      const element = value[index];
+      if (element !== undefined || index in value) clone.push(this.copy(element));
+      else clone.length += 1;
     }
-    return copied;
+    return clone;
   }
 
   #copyMap(value: ReadonlyMap<unknown, unknown>): object {
     const first: readonly unknown[] | undefined = value.entries().next().value;
     if (first?.every((part) => this.#isSame(part))) {
       const isLong = this.#putsAside && value.size >= MIN_SEQUENCE_LENGTH;
-      return this.#keep(value, isLong ? new Sequence(keysAndValues(value), true) : new Map(value));
+      return this.#register(value, isLong ? new Sequence(keysAndValues(value), true) : new Map(value));
     }
-    const copied = new Map<unknown, unknown>();
-    this.#keep(value, copied);
-    for (const [key, element] of value) copied.set(this.copy(key), this.copy(element));
-    return copied;
+    const clone = new Map<unknown, unknown>();
+    this.#register(value, clone);
+    for (const [key, element] of value) clone.set(this.copy(key), this.copy(element));
+    return clone;
   }
 
   /** True if `element` needs no copy. Collections are homogeneous, so callers check only the first element. */
@@ -81,9 +81,9 @@ class Copier {
     return typeof element !== "object" || this.#isShared(element);
   }
 
-  #keep(value: object, copied: object): object {
-    this.#copies.set(value, copied);
-    return copied;
+  #register(value: object, clone: object): object {
+    this.#copies.set(value, clone);
+    return clone;
   }
 }
 

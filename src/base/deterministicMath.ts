@@ -43,7 +43,7 @@ function powerOfTwo(exponent: number): number {
 }
 
 /** value * 2^exponent, also where 2^exponent alone would overflow or be subnormal. */
-function scaled(value: number, exponent: number): number {
+function scaleByPowerOfTwo(value: number, exponent: number): number {
   if (exponent === 0) return value;
   if (exponent > 1023) return value * powerOfTwo(exponent - 1) * 2;
   if (exponent < -1022) return value * powerOfTwo(exponent + 64) * powerOfTwo(-64);
@@ -128,7 +128,7 @@ function expOfSum(high: number, low: number): number {
   const curve = r * r * series + rError * (1 + r);
   const growth = r + curve;
   const result = 1 + growth;
-  return scaled(result + (sumError(1, growth, result) + sumError(r, curve, growth)), k);
+  return scaleByPowerOfTwo(result + (sumError(1, growth, result) + sumError(r, curve, growth)), k);
 }
 
 /** Natural logarithm of a finite x above 0, within 1 ulp; exactly 0 for 1. Any other x throws. */
@@ -151,7 +151,7 @@ export function cbrt(x: number): number {
   if (x === 0) return x;
   if (x < MIN_NORMAL) return cbrt(x * TWO_TO_54) * TWO_TO_MINUS_18;
   const third = Math.floor(exponentOf(x) / 3);
-  const m = scaled(x, -3 * third);
+  const m = scaleByPowerOfTwo(x, -3 * third);
   // m is in [1, 8), its root in [1, 2). The chord is at most 11 % off; each of Halley's steps cubes the error.
   let root = 1 + (m - 1) / 7;
   for (let step = 0; step < 3; step += 1) {

@@ -25,32 +25,36 @@ export interface FinishedWrite extends Timed {
   readonly outcome: "acknowledged" | "unknown" | "failed";
 }
 
-/** Shortens `list` to at most three quarters of `bound` elements, so that it can grow before the next thinning. */
-export function downsample<T extends Timed>(list: readonly T[], bound: number, collapse: Collapse<T>): readonly T[] {
-  const recent = list.slice(list.length - Math.floor(bound / 2));
-  const older = list.slice(0, list.length - recent.length);
-  const room = Math.floor(bound / 4);
-  const length = (older.at(-1)?.at ?? 0) - (older[0]?.at ?? 0);
+/** Shortens `list` to at most three quarters of `maxLength` elements, so that it can grow before the next thinning. */
+export function downsample<T extends Timed>(
+  list: readonly T[],
+  maxLength: number,
+  collapse: Collapse<T>,
+): readonly T[] {
+  const recent = list.slice(list.length - Math.floor(maxLength / 2));
+  const olderEntries = list.slice(0, list.length - recent.length);
+  const maxBuckets = Math.floor(maxLength / 4);
+  const length = (olderEntries.at(-1)?.at ?? 0) - (olderEntries[0]?.at ?? 0);
   let span = 1;
-  while (span * room < length) span *= 2;
-  let kept = splitIntoBuckets(older, span).flatMap(collapse);
+  while (span * maxBuckets < length) span *= 2;
+  let collapsed = splitIntoBuckets(olderEntries, span).flatMap(collapse);
   // Spans are widened until the result fits. A span of four times the whole length certainly holds everything.
-  while (kept.length > room && span < 4 * length) {
+  while (collapsed.length > maxBuckets && span < 4 * length) {
     span *= 2;
-    kept = splitIntoBuckets(kept, span).flatMap(collapse);
+    collapsed = splitIntoBuckets(collapsed, span).flatMap(collapse);
   }
-  return [...kept.slice(-room), ...recent];
+  return [...collapsed.slice(-maxBuckets), ...recent];
 }
 
 /** The elements of `list`, divided at the multiples of `span` microseconds. */
 function splitIntoBuckets<T extends Timed>(list: readonly T[], span: number): readonly (readonly T[])[] {
   const spans: T[][] = [];
   let current = Number.NaN;
-  for (const thing of list) {
-    const bucket = Math.floor(thing.at / span);
+  for (const entry of list) {
+    const bucket = Math.floor(entry.at / span);
     if (bucket !== current) spans.push([]);
     current = bucket;
-    spans.at(-1)?.push(thing);
+    spans.at(-1)?.push(entry);
   }
   return spans;
 }
@@ -63,10 +67,10 @@ export function collapseSamples(span: readonly TimedLag[]): readonly TimedLag[] 
   const lag = extremesBySlot(span.map((sample) => sample.lag));
   const queueDepth = extremesBySlot(span.map((sample) => sample.queueDepth));
   const rows = span.flatMap((sample) => (sample.kept === undefined ? [] : [sample.kept]));
-  const kept = rows.length === 0 ? undefined : extremesBySlot(rows);
+  const extremes = rows.length === 0 ? undefined : extremesBySlot(rows);
   return [
-    { at: first.at, lag: lag.earlier, queueDepth: queueDepth.earlier, ...(kept && { kept: kept.earlier }) },
-    { at: last.at, lag: lag.later, queueDepth: queueDepth.later, ...(kept && { kept: kept.later }) },
+    { at: first.at, lag: lag.earlier, queueDepth: queueDepth.earlier, ...(extremes && { kept: extremes.earlier }) },
+    { at: last.at, lag: lag.later, queueDepth: queueDepth.later, ...(extremes && { kept: extremes.later }) },
   ];
 }
 
@@ -105,11 +109,11 @@ function extremesBySlot(rows: readonly (readonly number[])[]): { earlier: number
 
 /** Reduces writes to the fastest and the slowest acknowledged one, and the slowest of every other outcome. */
 export function collapseWrites<Write extends FinishedWrite>(span: readonly Write[]): readonly Write[] {
-  const kept = new Set<Write | undefined>();
+  const keptWrites = new Set<Write | undefined>();
   for (const outcome of ["acknowledged", "unknown", "failed"] as const) {
-    const alike = span.filter((write) => write.outcome === outcome).sort((a, b) => a.latency - b.latency);
-    kept.add(alike.at(-1));
-    if (outcome === "acknowledged") kept.add(alike[0]);
+    const sameOutcomeWrites = span.filter((write) => write.outcome === outcome).sort((a, b) => a.latency - b.latency);
+    keptWrites.add(sameOutcomeWrites.at(-1));
+    if (outcome === "acknowledged") keptWrites.add(sameOutcomeWrites[0]);
   }
-  return span.filter((write) => kept.has(write));
+  return span.filter((write) => keptWrites.has(write));
 }

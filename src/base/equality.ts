@@ -1,9 +1,9 @@
 function sameNumbers(a: Float32Array, b: Float32Array): boolean {
-  return a.length === b.length && a.every((value, at) => Object.is(value, b[at]));
+  return a.length === b.length && a.every((value, index) => Object.is(value, b[index]));
 }
 
 function sameList(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((value, at) => deepEqual(value, b[at]));
+  return a.length === b.length && a.every((value, index) => deepEqual(value, b[index]));
 }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {
@@ -23,7 +23,7 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return isRecord(a) && isRecord(b) && !Array.isArray(b) && sameRecord(a, b);
 }
 
-/** Returns `before` if it equals `now`, else `now`: equal data stays one object, so that nothing is drawn again. */
-export function keepIfEqual<T>(before: T, now: T): T {
-  return deepEqual(before, now) ? before : now;
+/** Returns `previous` if it equals `next`, else `next`: equal data stays one object, so that nothing is drawn again. */
+export function keepIfEqual<T>(previous: T, next: T): T {
+  return deepEqual(previous, next) ? previous : next;
 }

@@ -6,8 +6,8 @@ export function formatCount(value: number): string {
 }
 
 /** A count with its noun: "1 write", "5 writes". */
-export function plural(value: number, one: string, many = `${one}s`): string {
-  return `${formatCount(value)} ${value === 1 ? one : many}`;
+export function plural(value: number, singular: string, pluralForm = `${singular}s`): string {
+  return `${formatCount(value)} ${value === 1 ? singular : pluralForm}`;
 }
 
 /** Words joined to a list: "r1", "r1 and r2", "r1, r2 and r3". */
@@ -17,13 +17,13 @@ export function formatList(words: readonly string[], joint = "and"): string {
 }
 
 /** A share from 0 to 1 as a percentage: "98.4%". */
-export function formatPercent(share: number): string {
-  return `${Number((share * 100).toFixed(2))}%`;
+export function formatPercent(fraction: number): string {
+  return `${Number((fraction * 100).toFixed(2))}%`;
 }
 
 /** The text with a capital letter at its beginning. Names such as r1 and c2 stay in lower case. */
-export function capitalize(words: string): string {
-  return /^[rcm]\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
+export function capitalize(text: string): string {
+  return /^[rcm]\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** The message of an error, or the thrown value as text if it is no error. */

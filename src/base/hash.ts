@@ -38,7 +38,7 @@ export function feedFloat(hash: HashState, value: number): void {
 
 export function feedText(hash: HashState, text: string): void {
   feedUint32(hash, text.length);
-  for (let at = 0; at < text.length; at += 1) feedUint32(hash, text.charCodeAt(at));
+  for (let index = 0; index < text.length; index += 1) feedUint32(hash, text.charCodeAt(index));
 }
 
 export function feedHash(hash: HashState, other: HashState): void {

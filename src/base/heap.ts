@@ -1,10 +1,10 @@
-/** A binary heap: `pop` takes the first item by `before`, a strict and total order, so that runs are repeatable. */
+/** A binary heap: `pop` takes the first item by `isBefore`, a strict and total order, so that runs are repeatable. */
 export class Heap<T> {
   private readonly items: T[] = [];
-  private readonly before: (a: T, b: T) => boolean;
+  private readonly isBefore: (a: T, b: T) => boolean;
 
-  constructor(before: (a: T, b: T) => boolean) {
-    this.before = before;
+  constructor(isBefore: (a: T, b: T) => boolean) {
+    this.isBefore = isBefore;
   }
 
   get size(): number {
@@ -21,21 +21,21 @@ export class Heap<T> {
   }
 
   inOrder(): readonly T[] {
-    return this.items.slice().sort((a, b) => (this.before(a, b) ? -1 : 1));
+    return this.items.slice().sort((a, b) => (this.isBefore(a, b) ? -1 : 1));
   }
 
   push(item: T): void {
     const items = this.items;
-    let at = items.length;
+    let index = items.length;
     items.push(item);
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      const above = items[parent];
-      if (above === undefined || !this.before(item, above)) break;
-      items[at] = above;
-      at = parent;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const parentItem = items[parent];
+      if (parentItem === undefined || !this.isBefore(item, parentItem)) break;
+      items[index] = parentItem;
+      index = parent;
     }
-    items[at] = item;
+    items[index] = item;
   }
 
   pop(): T | undefined {
@@ -46,29 +46,29 @@ export class Heap<T> {
     return first;
   }
 
-  retain(keep: (item: T) => boolean): void {
-    const kept = this.items.filter(keep);
+  retain(shouldKeep: (item: T) => boolean): void {
+    const keptItems = this.items.filter(shouldKeep);
     this.items.length = 0;
-    for (const item of kept) this.push(item);
+    for (const item of keptItems) this.push(item);
   }
 
   private sink(item: T): void {
     const items = this.items;
     const size = items.length;
-    let at = 0;
+    let index = 0;
     for (;;) {
-      const left = 2 * at + 1;
-      if (left >= size) break;
-      const right = left + 1;
-      const leftItem = items[left];
-      const rightItem = items[right];
+      const leftIndex = 2 * index + 1;
+      if (leftIndex >= size) break;
+      const rightIndex = leftIndex + 1;
+      const leftItem = items[leftIndex];
+      const rightItem = items[rightIndex];
       if (leftItem === undefined) break;
-      const useRight = rightItem !== undefined && this.before(rightItem, leftItem);
-      const child = useRight ? rightItem : leftItem;
-      if (child === undefined || !this.before(child, item)) break;
-      items[at] = child;
-      at = useRight ? right : left;
+      const prefersRight = rightItem !== undefined && this.isBefore(rightItem, leftItem);
+      const child = prefersRight ? rightItem : leftItem;
+      if (child === undefined || !this.isBefore(child, item)) break;
+      items[index] = child;
+      index = prefersRight ? rightIndex : leftIndex;
     }
-    items[at] = item;
+    items[index] = item;
   }
 }

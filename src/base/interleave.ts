@@ -30,21 +30,21 @@ export function interleave<Input, Processed>(
   until: Micros,
   limit: number,
 ): { readonly processed: readonly Processed[]; readonly taken: number } {
-  const processed: Processed[] = [];
-  let taken = 0;
-  while (processed.length < limit) {
-    const next = inputs[taken];
+  const processedSteps: Processed[] = [];
+  let inputCount = 0;
+  while (processedSteps.length < limit) {
+    const next = inputs[inputCount];
     const timerAt = machine.nextTimerAt();
-    const timerFirst =
+    const isTimerFirst =
       next === undefined || timerAt < next.at || (timerAt === next.at && machine.address < next.source);
-    if (timerFirst && timerAt < until) {
-      processed.push(machine.process(machine.dueTimer(), timerAt, machine.address));
+    if (isTimerFirst && timerAt < until) {
+      processedSteps.push(machine.process(machine.dueTimer(), timerAt, machine.address));
     } else if (next !== undefined) {
-      taken += 1;
-      processed.push(machine.process(next.input, next.at, next.source));
+      inputCount += 1;
+      processedSteps.push(machine.process(next.input, next.at, next.source));
     } else {
       break;
     }
   }
-  return { processed, taken };
+  return { processed: processedSteps, taken: inputCount };
 }

@@ -9,29 +9,29 @@ interface LateScript<Module> {
   readonly load: () => Promise<Module>;
 }
 
-const known = new Set<LateScript<unknown>>();
+const registeredModules = new Set<LateScript<unknown>>();
 
-/** Registers a lazy module without loading it. `bring` performs the import. */
-export function lazyModule<Module>(bring: () => Promise<Module>): LateScript<Module> {
-  let loaded: Module | undefined;
-  let loading: Promise<Module> | undefined;
+/** Registers a lazy module without loading it. `importModule` performs the import. */
+export function lazyModule<Module>(importModule: () => Promise<Module>): LateScript<Module> {
+  let loadedModule: Module | undefined;
+  let loadPromise: Promise<Module> | undefined;
   const script: LateScript<Module> = {
     get loaded() {
-      return loaded;
+      return loadedModule;
     },
     load: () => {
-      loading ??= bring()
+      loadPromise ??= importModule()
         .then((module) => {
-          loaded = module;
+          loadedModule = module;
           return module;
         })
         .finally(() => {
-          if (loaded === undefined) loading = undefined;
+          if (loadedModule === undefined) loadPromise = undefined;
         });
-      return loading;
+      return loadPromise;
     },
   };
-  known.add(script);
+  registeredModules.add(script);
   return script;
 }
 
@@ -41,6 +41,6 @@ export function lazyModule<Module>(bring: () => Promise<Module>): LateScript<Mod
  */
 export async function preloadLazyModules(): Promise<boolean> {
   // Iterating over a set includes the elements that are added meanwhile.
-  for (const script of known) await script.load().catch(() => undefined);
-  return [...known].every(({ loaded }) => loaded !== undefined);
+  for (const script of registeredModules) await script.load().catch(() => undefined);
+  return [...registeredModules].every(({ loaded }) => loaded !== undefined);
 }

@@ -18,9 +18,9 @@ export class LruCache<Key, Value> {
     return value === undefined ? undefined : this.get(key, () => value);
   }
 
-  /** Returns the cached value for `key`, and calls `make` on a miss. */
-  get(key: Key, make: () => Value): Value {
-    const value = this.#values.get(key) ?? make();
+  /** Returns the cached value for `key`, and calls `create` on a miss. */
+  get(key: Key, create: () => Value): Value {
+    const value = this.#values.get(key) ?? create();
     this.#values.delete(key);
     this.#values.set(key, value);
     for (const oldest of this.#values.keys()) {
@@ -33,10 +33,10 @@ export class LruCache<Key, Value> {
 
 /** Gets or creates the cache for `owner`. The cache is garbage-collected with its owner. */
 export function getCacheFor<Owner extends object, Key, Value>(
-  known: WeakMap<Owner, LruCache<Key, Value>>,
+  caches: WeakMap<Owner, LruCache<Key, Value>>,
   owner: Owner,
 ): LruCache<Key, Value> {
-  const recent = known.get(owner) ?? new LruCache<Key, Value>();
-  known.set(owner, recent);
+  const recent = caches.get(owner) ?? new LruCache<Key, Value>();
+  caches.set(owner, recent);
   return recent;
 }

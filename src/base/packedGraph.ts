@@ -33,14 +33,14 @@ interface SerializedGraph {
 function writeChunk(pool: ChunkPool, elements: readonly unknown[], from: number, step: number): PackedChunk {
   const writer = new ColumnarWriter(pool);
   const end = Math.min(elements.length, from + MAX_CHUNK_LENGTH);
-  let at = from;
-  while (at < end) {
+  let index = from;
+  while (index < end) {
     writer.mark = 0;
-    for (let part = 0; part < step; part += 1) writer.writeElement(elements, at + part);
-    at += step;
-    if (at - from >= MIN_CHUNK_LENGTH && (writer.mark & CHUNK_BOUNDARY_MASK) === 0) break;
+    for (let part = 0; part < step; part += 1) writer.writeElement(elements, index + part);
+    index += step;
+    if (index - from >= MIN_CHUNK_LENGTH && (writer.mark & CHUNK_BOUNDARY_MASK) === 0) break;
   }
-  return pool.stretch(writer.finish(), at - from);
+  return pool.stretch(writer.finish(), index - from);
 }
 
 /** Comparing this many elements with a stored chunk costs about as much as serialising one new element. */
@@ -50,11 +50,11 @@ const COMPARISONS_PER_WRITE = 32;
 class Packer {
   private readonly pool: ChunkPool;
   private readonly writer: ColumnarWriter;
-  private readonly done: ChunkedSequence[] = [];
-  private stretches: PackedChunk[] = [];
-  private at = 0;
+  private readonly finishedSequences: ChunkedSequence[] = [];
+  private chunks: PackedChunk[] = [];
+  private index = 0;
   /** This copy's chunks, keyed by first element, because most of its sequences hold the same elements. */
-  private readonly places = new Map<unknown, ChunkLocation>();
+  private readonly locations = new Map<unknown, ChunkLocation>();
 
   constructor(root: object, pool: ChunkPool) {
     this.pool = pool;
@@ -64,57 +64,61 @@ class Packer {
 
   /** Turns about `elements` more elements into bytes. Returns the bytes once everything is written. */
   advance(elements: number): SerializedGraph | undefined {
-    let left = elements;
+    let remaining = elements;
     for (;;) {
-      const sequence = this.writer.sequences[this.done.length];
+      const sequence = this.writer.sequences[this.finishedSequences.length];
       if (sequence === undefined) {
-        this.pool.places = this.places;
-        return { root: this.writer.finish(), sequences: this.done };
+        this.pool.places = this.locations;
+        return { root: this.writer.finish(), sequences: this.finishedSequences };
       }
-      if (left <= 0) return undefined;
-      const known = this.known(sequence);
-      const stretch = known ?? this.cut(sequence);
-      left -= known === undefined ? stretch.length : stretch.length / COMPARISONS_PER_WRITE;
-      this.at += stretch.length;
-      this.stretches.push(stretch);
-      if (this.at < sequence.elements.length) continue;
-      this.done.push({ stretches: this.stretches, isMap: sequence.isMap });
-      this.stretches = [];
-      this.at = 0;
+      if (remaining <= 0) return undefined;
+      const storedChunk = this.findStoredChunk(sequence);
+      const chunk = storedChunk ?? this.encodeChunk(sequence);
+      remaining -= storedChunk === undefined ? chunk.length : chunk.length / COMPARISONS_PER_WRITE;
+      this.index += chunk.length;
+      this.chunks.push(chunk);
+      if (this.index < sequence.elements.length) continue;
+      this.finishedSequences.push({ stretches: this.chunks, isMap: sequence.isMap });
+      this.chunks = [];
+      this.index = 0;
     }
   }
 
   /** A stored chunk that matches the sequence at the current position, if there is one. */
-  private known({ elements, isMap }: Sequence): PackedChunk | undefined {
-    const first = elements[isMap ? this.at + 1 : this.at];
-    for (const place of [this.places.get(first), this.pool.places.get(first)]) {
-      if (place === undefined || !chunkMatchesAt(place, elements, this.at)) continue;
-      this.note(first, elements, place.stretch);
-      return place.stretch;
+  private findStoredChunk({ elements, isMap }: Sequence): PackedChunk | undefined {
+    const first = elements[isMap ? this.index + 1 : this.index];
+    for (const location of [this.locations.get(first), this.pool.places.get(first)]) {
+      if (location === undefined || !chunkMatchesAt(location, elements, this.index)) continue;
+      this.chunk(first, elements, location.stretch);
+      return location.stretch;
     }
     return undefined;
   }
 
-  private cut({ elements, isMap }: Sequence): PackedChunk {
-    const stretch = writeChunk(this.pool, elements, this.at, isMap ? 2 : 1);
-    this.note(elements[isMap ? this.at + 1 : this.at], elements, stretch);
-    return stretch;
+  private encodeChunk({ elements, isMap }: Sequence): PackedChunk {
+    const chunk = writeChunk(this.pool, elements, this.index, isMap ? 2 : 1);
+    this.chunk(elements[isMap ? this.index + 1 : this.index], elements, chunk);
+    return chunk;
   }
 
-  private note(first: unknown, elements: readonly unknown[], stretch: PackedChunk): void {
-    const known = this.places.get(first);
-    if (typeof first === "object" && known?.stretch !== stretch)
-      this.places.set(first, { elements, from: this.at, stretch });
+  private chunk(first: unknown, elements: readonly unknown[], chunk: PackedChunk): void {
+    const existing = this.locations.get(first);
+    if (typeof first === "object" && existing?.stretch !== chunk)
+      this.locations.set(first, { elements, from: this.index, stretch: chunk });
   }
 }
 
-/** True if a stored chunk's elements also appear in `others`, starting at the index `at`. */
-function chunkMatchesAt({ elements, from, stretch }: ChunkLocation, others: readonly unknown[], at: number): boolean {
-  if (at + stretch.length > others.length) return false;
+/** True if a stored chunk's elements also appear in `otherElements`, starting at `index`. */
+function chunkMatchesAt(
+  { elements, from, stretch }: ChunkLocation,
+  otherElements: readonly unknown[],
+  index: number,
+): boolean {
+  if (index + stretch.length > otherElements.length) return false;
   for (let step = 0; step < stretch.length; step += 1) {
     const element = elements[from + step];
-    if (element !== others[at + step]) return false;
-    if (element === undefined && from + step in elements !== at + step in others) return false;
+    if (element !== otherElements[index + step]) return false;
+    if (element === undefined && from + step in elements !== index + step in otherElements) return false;
   }
   return true;
 }
@@ -133,24 +137,24 @@ const decodedByPool = new WeakMap<ChunkPool, DecodedChunks>();
 
 export class PackedGraph<Root extends object> {
   private readonly pool: ChunkPool;
-  private packing: Packer | undefined;
+  private packer: Packer | undefined;
   private bytes: SerializedGraph | undefined;
-  private copied: Root | undefined;
+  private rootCopy: Root | undefined;
 
   /** Copies `root`, except the objects that `isShared` accepts: plain data without cycles, which never changes. */
   constructor(root: Root, isShared: (value: object) => boolean, pool: ChunkPool) {
     this.pool = pool;
-    this.copied = deepClone(root, isShared, true);
+    this.rootCopy = deepClone(root, isShared, true);
   }
 
   /** Turns about `elements` more elements into bytes. Returns true once the whole copy is bytes. */
   pack(elements: number): boolean {
-    if (this.copied === undefined) return true;
-    this.packing ??= new Packer(this.copied, this.pool);
-    this.bytes = this.packing.advance(elements);
+    if (this.rootCopy === undefined) return true;
+    this.packer ??= new Packer(this.rootCopy, this.pool);
+    this.bytes = this.packer.advance(elements);
     if (this.bytes === undefined) return false;
-    this.packing = undefined;
-    this.copied = undefined;
+    this.packer = undefined;
+    this.rootCopy = undefined;
     return true;
   }
 
@@ -180,7 +184,7 @@ class Unpacker {
   private readonly pool: ChunkPool;
   private readonly bytes: SerializedGraph;
   private readonly decoded: DecodedChunks;
-  private readonly read = new Map<PackedChunk, readonly unknown[]>();
+  private readonly decodedChunks = new Map<PackedChunk, readonly unknown[]>();
 
   constructor(pool: ChunkPool, bytes: SerializedGraph, decoded: DecodedChunks) {
     this.decoded = decoded;
@@ -190,27 +194,27 @@ class Unpacker {
 
   root(): unknown {
     const { root, sequences } = this.bytes;
-    const sequence = (at: number) => this.joined(present(sequences[at], "a sequence"));
+    const sequence = (index: number) => this.joinChunks(present(sequences[index], "a sequence"));
     return new ColumnarReader(this.pool, root, this.decoded.uniques, sequence).read();
   }
 
-  private joined({ stretches, isMap }: ChunkedSequence): object {
-    const none: unknown[] = [];
+  private joinChunks({ stretches, isMap }: ChunkedSequence): object {
+    const emptyList: unknown[] = [];
     // Unlike `flat`, `concat` keeps holes.
-    const elements = none.concat(...stretches.map((stretch) => this.elementsOf(stretch)));
+    const elements = emptyList.concat(...stretches.map((chunk) => this.elementsOf(chunk)));
     return new Sequence(elements, isMap).expand();
   }
 
-  private elementsOf(stretch: PackedChunk): readonly unknown[] {
-    const known = this.decoded.chunks.get(stretch) ?? this.read.get(stretch);
-    if (known !== undefined) return known;
-    const reader = new ColumnarReader(this.pool, stretch.bytes, this.decoded.uniques, () => []);
+  private elementsOf(chunk: PackedChunk): readonly unknown[] {
+    const cached = this.decoded.chunks.get(chunk) ?? this.decodedChunks.get(chunk);
+    if (cached !== undefined) return cached;
+    const reader = new ColumnarReader(this.pool, chunk.bytes, this.decoded.uniques, () => []);
     const elements: unknown[] = [];
-    for (let at = 0; at < stretch.length; at += 1) reader.readElement(elements);
-    if (this.pool.isShared(stretch)) {
-      this.decoded.chunks.set(stretch, elements);
+    for (let index = 0; index < chunk.length; index += 1) reader.readElement(elements);
+    if (this.pool.isShared(chunk)) {
+      this.decoded.chunks.set(chunk, elements);
       this.decoded.elements += elements.length;
-    } else this.read.set(stretch, elements);
+    } else this.decodedChunks.set(chunk, elements);
     return elements;
   }
 }

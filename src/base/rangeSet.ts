@@ -12,12 +12,12 @@ export type RangeSet = readonly Readonly<IntegerRange>[];
 /** Adds `value` in place. This is fastest near the end of the set. */
 export function addToRanges(ranges: IntegerRange[], value: number): void {
   const position = ranges.findLastIndex(({ first }) => first <= value);
-  const [before, next] = [ranges[position], ranges[position + 1]];
-  if (before !== undefined && value <= before.last) return;
+  const [previous, next] = [ranges[position], ranges[position + 1]];
+  if (previous !== undefined && value <= previous.last) return;
   const isJoinedToNext = next?.first === value + 1;
   if (isJoinedToNext) ranges.splice(position + 1, 1);
   const last = isJoinedToNext ? next.last : value;
-  if (before?.last === value - 1) before.last = last;
+  if (previous?.last === value - 1) previous.last = last;
   else ranges.splice(position + 1, 0, { first: value, last });
 }
 
@@ -30,13 +30,13 @@ export function countInRanges(set: RangeSet): number {
 }
 
 export function uniteRanges(sets: readonly RangeSet[]): RangeSet {
-  const united: IntegerRange[] = [];
+  const merged: IntegerRange[] = [];
   for (const { first, last } of sets.flat().sort((a, b) => a.first - b.first)) {
-    const previous = united.at(-1);
+    const previous = merged.at(-1);
     if (previous !== undefined && first <= previous.last + 1) previous.last = Math.max(previous.last, last);
-    else united.push({ first, last });
+    else merged.push({ first, last });
   }
-  return united;
+  return merged;
 }
 
 export function subtractRanges(set: RangeSet, removed: RangeSet): RangeSet {

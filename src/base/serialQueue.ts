@@ -1,18 +1,18 @@
 /** A FIFO queue that runs async tasks one at a time, like a mutex. */
 export class SerialQueue {
   #last: Promise<void> = Promise.resolve();
-  #waiting = 0;
+  #pendingCount = 0;
 
   /** True while another task is waiting in the queue. */
   get contended(): boolean {
-    return this.#waiting > 0;
+    return this.#pendingCount > 0;
   }
 
   /** Runs `work` after all work that was given earlier, and returns its result. */
   take<Result>(work: () => Promise<Result>): Promise<Result> {
-    this.#waiting += 1;
+    this.#pendingCount += 1;
     const result = this.#last.then(() => {
-      this.#waiting -= 1;
+      this.#pendingCount -= 1;
       return work();
     });
     this.#last = result.then(

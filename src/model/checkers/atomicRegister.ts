@@ -35,7 +35,7 @@ export interface Conflict {
 }
 
 /** Time of the initial value, which is before all operations. */
-const BEGINNING = micros(-1);
+const BEFORE_ALL_OPERATIONS = micros(-1);
 
 /** Number of versions that are remembered after their zone, which is a write with its reads, was removed. */
 const MAX_OUTDATED_VERSIONS = 8;
@@ -44,17 +44,17 @@ export class AtomicRegisterChecker {
   private readonly zones: Zone[] = [];
   /** Times at which the open reads started, the oldest first. */
   private readonly openReads: Micros[] = [];
-  private readonly outdated: Version[] = [];
+  private readonly outdatedVersions: Version[] = [];
   /** Number of puts that have started and have no known version. An unknown version may belong to one of them. */
-  private unplaced = 0;
+  private unversionedPutCount = 0;
   /** True once a write with an unknown outcome was forgotten: a version without a known writer may belong to it. */
-  private forgetful = false;
+  private hasForgottenWrite = false;
   /** True once two writes had the same version. The check ends then, since these writes cannot be told apart. */
-  private blind = false;
+  private hasDuplicateVersion = false;
 
   /** `initial` is the item's first version; undefined if it does not exist in the beginning. */
   constructor(initial: Version | undefined) {
-    this.zones.push({ version: initial, writer: 0, firstEnd: BEGINNING, lastStart: BEGINNING });
+    this.zones.push({ version: initial, writer: 0, firstEnd: BEFORE_ALL_OPERATIONS, lastStart: BEFORE_ALL_OPERATIONS });
   }
 
   /** Number of zones (writes with their reads), so that tests can check that it stays small. */
@@ -74,33 +74,34 @@ export class AtomicRegisterChecker {
 
   /** True if {@link endRead} would accept this answer without checking it. */
   skips(version: Version | undefined): boolean {
-    if (this.blind) return true;
+    if (this.hasDuplicateVersion) return true;
     return (
-      this.forgetful && (version === undefined || (this.zoneOf(version) === undefined && !this.isOutdated(version)))
+      this.hasForgottenWrite &&
+      (version === undefined || (this.zoneOf(version) === undefined && !this.isOutdated(version)))
     );
   }
 
   /** Ends a read that has shown `version`, or absence. Returns the conflict if that answer is impossible. */
   endRead(version: Version | undefined, startedAt: Micros, at: Micros): Conflict | undefined {
     this.dropRead(startedAt);
-    if (this.blind) return undefined;
+    if (this.hasDuplicateVersion) return undefined;
     const conflict = version === undefined ? this.showAbsence(startedAt, at) : this.show(version, startedAt, at);
     this.fold(at);
     return conflict;
   }
 
   startPut(): void {
-    this.unplaced += 1;
+    this.unversionedPutCount += 1;
   }
 
   startDelete(writer: RequestId, at: Micros): void {
-    if (!this.blind) this.zones.push({ version: undefined, writer, firstEnd: NEVER, lastStart: at });
+    if (!this.hasDuplicateVersion) this.zones.push({ version: undefined, writer, firstEnd: NEVER, lastStart: at });
   }
 
-  /** Records the version of a put. `first` is false for the second version that a repeated request may get. */
-  place(version: Version, writer: RequestId, startedAt: Micros, first: boolean): Conflict | undefined {
-    if (first) this.unplaced -= 1;
-    if (this.blind || this.isOutdated(version)) return undefined;
+  /** Records the version of a put. `isFirstAttempt` is false for the second version that a repeated request may get. */
+  place(version: Version, writer: RequestId, startedAt: Micros, isFirstAttempt: boolean): Conflict | undefined {
+    if (isFirstAttempt) this.unversionedPutCount -= 1;
+    if (this.hasDuplicateVersion || this.isOutdated(version)) return undefined;
     const zone = this.zoneOf(version);
     if (zone === undefined) {
       this.zones.push({ version, writer, firstEnd: NEVER, lastStart: startedAt });
@@ -120,10 +121,12 @@ export class AtomicRegisterChecker {
     this.end(zone, at);
   }
 
-  /** Forgets one of too many writes without an outcome. `placed` is true for a delete, and if its version is known. */
-  forget(writer: RequestId, placed: boolean): void {
-    if (!placed) this.unplaced -= 1;
-    this.forgetful = true;
+  /**
+   * Forgets one of too many writes without an outcome. `hasVersion` is true for a delete, and if its version is known.
+   */
+  forget(writer: RequestId, hasVersion: boolean): void {
+    if (!hasVersion) this.unversionedPutCount -= 1;
+    this.hasForgottenWrite = true;
     const position = this.zones.findIndex((zone) => zone.writer === writer && zone.firstEnd === NEVER);
     if (position >= 0) this.zones.splice(position, 1);
   }
@@ -133,7 +136,7 @@ export class AtomicRegisterChecker {
   }
 
   private goBlind(): void {
-    this.blind = true;
+    this.hasDuplicateVersion = true;
     this.zones.length = 0;
   }
 
@@ -154,17 +157,17 @@ export class AtomicRegisterChecker {
   private show(version: Version, startedAt: Micros, at: Micros): Conflict | undefined {
     const zone = this.zoneOf(version);
     if (zone !== undefined) return this.extend(zone, startedAt, at);
-    const mayBeNew = this.unplaced > 0 || this.forgetful;
+    const mayBeNew = this.unversionedPutCount > 0 || this.hasForgottenWrite;
     if (!mayBeNew || this.isOutdated(version)) return { replacedBy: this.latestBefore(startedAt) };
     this.zones.push({ version, writer: undefined, firstEnd: at, lastStart: startedAt });
     return undefined;
   }
 
   private showAbsence(startedAt: Micros, at: Micros): Conflict | undefined {
-    if (this.forgetful) return undefined;
+    if (this.hasForgottenWrite) return undefined;
     let only: Zone | undefined;
     for (const zone of this.zones) {
-      if (zone.version !== undefined || this.rival(zone, startedAt, at) !== undefined) continue;
+      if (zone.version !== undefined || this.findConflictingZone(zone, startedAt, at) !== undefined) continue;
       if (only !== undefined) {
         this.recordAmbiguousAbsence(startedAt, at);
         return undefined;
@@ -184,7 +187,7 @@ export class AtomicRegisterChecker {
 
   /** Adds an operation to a zone, which is a write with its reads. Returns the conflict if that is impossible. */
   private extend(zone: Zone, startedAt: Micros, endedAt: Micros): Conflict | undefined {
-    const replacedBy = this.rival(zone, startedAt, endedAt);
+    const replacedBy = this.findConflictingZone(zone, startedAt, endedAt);
     if (replacedBy !== undefined) return { replacedBy };
     if (startedAt > zone.lastStart) zone.lastStart = startedAt;
     if (endedAt < zone.firstEnd) zone.firstEnd = endedAt;
@@ -192,11 +195,11 @@ export class AtomicRegisterChecker {
   }
 
   /** Another write with its reads that would come both before and after `zone` if the operation was part of `zone`. */
-  private rival(zone: Zone, startedAt: Micros, endedAt: Micros): Zone | undefined {
+  private findConflictingZone(zone: Zone, startedAt: Micros, endedAt: Micros): Zone | undefined {
     const lastStart = startedAt > zone.lastStart ? startedAt : zone.lastStart;
     const firstEnd = endedAt < zone.firstEnd ? endedAt : zone.firstEnd;
-    for (const other of this.zones) {
-      if (other !== zone && other.firstEnd < lastStart && other.lastStart > firstEnd) return other;
+    for (const otherZone of this.zones) {
+      if (otherZone !== zone && otherZone.firstEnd < lastStart && otherZone.lastStart > firstEnd) return otherZone;
     }
     const { laterAbsence } = zone;
     return laterAbsence !== undefined && laterAbsence.firstEnd < lastStart ? laterAbsence : undefined;
@@ -218,8 +221,8 @@ export class AtomicRegisterChecker {
   private fold(at: Micros): void {
     if (this.zones.length < 2) return;
     const horizon = this.openReads[0] ?? at;
-    let latest = BEGINNING;
-    let second = BEGINNING;
+    let latest = BEFORE_ALL_OPERATIONS;
+    let second = BEFORE_ALL_OPERATIONS;
     let whose: Zone | undefined;
     for (const zone of this.zones) {
       if (zone.firstEnd >= horizon || zone.lastStart <= second) continue;
@@ -229,24 +232,25 @@ export class AtomicRegisterChecker {
         whose = zone;
       } else second = zone.lastStart;
     }
-    let kept = 0;
+    let keptCount = 0;
     for (const zone of this.zones) {
-      if (zone.firstEnd < horizon && (zone === whose ? second : latest) > zone.firstEnd) this.remember(zone.version);
+      if (zone.firstEnd < horizon && (zone === whose ? second : latest) > zone.firstEnd)
+        this.rememberOutdated(zone.version);
       else {
-        this.zones[kept] = zone;
-        kept += 1;
+        this.zones[keptCount] = zone;
+        keptCount += 1;
       }
     }
-    this.zones.length = kept;
+    this.zones.length = keptCount;
   }
 
   private isOutdated(version: Version): boolean {
-    return this.outdated.some((known) => compareVersions(known, version) === 0);
+    return this.outdatedVersions.some((outdated) => compareVersions(outdated, version) === 0);
   }
 
-  private remember(version: Version | undefined): void {
+  private rememberOutdated(version: Version | undefined): void {
     if (version === undefined) return;
-    this.outdated.push(version);
-    if (this.outdated.length > MAX_OUTDATED_VERSIONS) this.outdated.shift();
+    this.outdatedVersions.push(version);
+    if (this.outdatedVersions.length > MAX_OUTDATED_VERSIONS) this.outdatedVersions.shift();
   }
 }

@@ -21,73 +21,74 @@ export class ChangeTracker {
   private before: CheckedState | undefined;
 
   /** True if the replica's role, term, commit index and last applied entry are as in the last observation. */
-  showsTheSame(incarnation: number, shown: CheckedState): boolean {
+  showsTheSame(incarnation: number, observed: CheckedState): boolean {
     const before = this.before;
     return (
       before !== undefined &&
       incarnation === this.incarnation &&
-      shown.commitIndex === before.commitIndex &&
-      shown.lastApplied === before.lastApplied &&
-      shown.currentTerm === before.currentTerm &&
-      shown.role === before.role
+      observed.commitIndex === before.commitIndex &&
+      observed.lastApplied === before.lastApplied &&
+      observed.currentTerm === before.currentTerm &&
+      observed.role === before.role
     );
   }
 
   /** True if nothing has changed that a checker looks at. This takes only a few comparisons. */
-  isUnchanged(incarnation: number, shown: CheckedState, { entries, snapshot }: LogView): boolean {
+  isUnchanged(incarnation: number, observed: CheckedState, { entries, snapshot }: LogView): boolean {
     return (
-      this.showsTheSame(incarnation, shown) &&
+      this.showsTheSame(incarnation, observed) &&
       snapshot.lastIncludedIndex === this.base &&
       entries.length === this.entries.length &&
       entries[entries.length - 1] === this.entries[entries.length - 1]
     );
   }
 
-  /** Compares `shown` with the last observation and remembers it. */
-  note(shown: Observation): ReplicaChange {
-    const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = shown;
+  /** Compares `observed` with the last observation and remembers it. */
+  note(observed: Observation): ReplicaChange {
+    const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = observed;
     const before = incarnation === this.incarnation ? this.before : undefined;
-    const known = this.base >= 0;
+    const hasPreviousState = this.base >= 0;
     const lastBefore = this.base + this.entries.length;
-    const replaced = known && !this.follow(shown);
+    const wasLogReplaced = hasPreviousState && !this.trimToSnapshot(observed);
     const base = log.snapshot.lastIncludedIndex;
-    const same = incarnation === this.incarnation ? this.sharedFromTheEnd(log) : this.sharedFromTheStart(log);
-    const firstNew = logIndex(base + same + 1);
-    this.entries.length = same;
-    for (let at = same; at < log.entries.length; at += 1) {
-      const entry = log.entries[at];
+    const prefixLength = incarnation === this.incarnation ? this.sharedFromTheEnd(log) : this.sharedFromTheStart(log);
+    const firstNew = logIndex(base + prefixLength + 1);
+    this.entries.length = prefixLength;
+    for (let index = prefixLength; index < log.entries.length; index += 1) {
+      const entry = log.entries[index];
       if (entry !== undefined) this.entries.push(entry);
     }
     this.base = base;
     this.incarnation = incarnation;
     this.before = { role, currentTerm, commitIndex, lastApplied };
-    return { before, firstNew, removed: replaced || (known && firstNew <= lastBefore) };
+    return { before, firstNew, removed: wasLogReplaced || (hasPreviousState && firstNew <= lastBefore) };
   }
 
   /** Number of entries at the beginning of a running replica's log that are as before. It changes only at the end. */
   private sharedFromTheEnd({ entries }: LogView): number {
-    let same = Math.min(this.entries.length, entries.length);
-    while (same > 0 && this.entries[same - 1] !== entries[same - 1]) same -= 1;
-    return same;
+    let prefixLength = Math.min(this.entries.length, entries.length);
+    while (prefixLength > 0 && this.entries[prefixLength - 1] !== entries[prefixLength - 1]) prefixLength -= 1;
+    return prefixLength;
   }
 
   /** Number of entries at the beginning of a log read from a disk that are as before. Any record may be damaged. */
   private sharedFromTheStart({ entries }: LogView): number {
-    const least = Math.min(this.entries.length, entries.length);
-    let same = 0;
-    while (same < least && this.entries[same] === entries[same]) same += 1;
-    return same;
+    const shorterLength = Math.min(this.entries.length, entries.length);
+    let prefixLength = 0;
+    while (prefixLength < shorterLength && this.entries[prefixLength] === entries[prefixLength]) prefixLength += 1;
+    return prefixLength;
   }
 
   /** Forgets entries that are now in the log's snapshot. Returns false if the snapshot does not fit the known log. */
-  private follow({ log }: Observation): boolean {
+  private trimToSnapshot({ log }: Observation): boolean {
     const { lastIncludedIndex, lastIncludedTerm } = log.snapshot;
-    const folded = lastIncludedIndex - this.base;
-    if (folded === 0) return true;
-    const there = this.entries[folded - 1];
-    const continues = folded > 0 && (there === undefined || there.term === lastIncludedTerm);
-    const behind = folded > this.entries.length;
-    this.entries = continues ? this.entries.slice(folded) : [];
-    return continues && !behind;
+    const compactedCount = lastIncludedIndex - this.base;
+    if (compactedCount === 0) return true;
+    const snapshotEntry = this.entries[compactedCount - 1];
+    const snapshotMatchesLog =
+      compactedCount > 0 && (snapshotEntry === undefined || snapshotEntry.term === lastIncludedTerm);
+    const isSnapshotPastLog = compactedCount > this.entries.length;
+    this.entries = snapshotMatchesLog ? this.entries.slice(compactedCount) : [];
+    return snapshotMatchesLog && !isSnapshotPastLog;
   }
 }

@@ -39,7 +39,7 @@ export interface Checker {
   /** The property in plain words. */
   readonly sentence: string;
   /** Checks one replica after an event. Returns the violation if this event caused one. */
-  observe(shown: Observation, change: ReplicaChange): Violation | undefined;
+  observe(observed: Observation, change: ReplicaChange): Violation | undefined;
 }
 
 /** Number of newest log indexes that checkers remember: more than any log keeps, so older ones are in snapshots. */

@@ -22,8 +22,8 @@ interface ReadRecord extends VersionRead {
   readonly earlier: ReadRecord | undefined;
 }
 
-function isOf(answer: VersionRead, by: ReplicaId, term: Term): boolean {
-  return answer.by === by && answer.version.term === term;
+function isOf(answer: VersionRead, replica: ReplicaId, term: Term): boolean {
+  return answer.by === replica && answer.version.term === term;
 }
 
 export class DirtyReadTracker {
@@ -35,19 +35,19 @@ export class DirtyReadTracker {
     const { logIndex, term } = answer.version;
     if (logIndex === 0) return;
     const newest = this.byIndex.get(logIndex);
-    for (let known = newest; known !== undefined; known = known.earlier) if (isOf(known, answer.by, term)) return;
+    for (let record = newest; record !== undefined; record = record.earlier) if (isOf(record, answer.by, term)) return;
     this.byIndex.set(logIndex, { ...answer, earlier: newest });
     if (newest === undefined) this.forgetOldest();
   }
 
-  /** The answers that contained one of the entries that the replica `by` removes. Each answer is returned only once. */
-  removed(by: ReplicaId, entries: readonly Entry[]): readonly VersionRead[] {
+  /** The answers that contained one of the entries that `replica` removes. Each answer is returned only once. */
+  removed(replica: ReplicaId, entries: readonly Entry[]): readonly VersionRead[] {
     const dirty: VersionRead[] = [];
     for (const { index, term } of entries) {
       let left: ReadRecord | undefined;
-      for (let known = this.byIndex.get(index); known !== undefined; known = known.earlier) {
-        if (isOf(known, by, term)) dirty.push(known);
-        else left = { ...known, earlier: left };
+      for (let record = this.byIndex.get(index); record !== undefined; record = record.earlier) {
+        if (isOf(record, replica, term)) dirty.push(record);
+        else left = { ...record, earlier: left };
       }
       if (left === undefined) this.byIndex.delete(index);
       else this.byIndex.set(index, left);
@@ -63,8 +63,8 @@ export class DirtyReadTracker {
   /** True if every version that was read, and that its replica has not removed, passes `test`. */
   everyVersion(test: (version: Version) => boolean): boolean {
     for (const newest of this.byIndex.values()) {
-      for (let known: ReadRecord | undefined = newest; known !== undefined; known = known.earlier)
-        if (!test(known.version)) return false;
+      for (let record: ReadRecord | undefined = newest; record !== undefined; record = record.earlier)
+        if (!test(record.version)) return false;
     }
     return true;
   }

@@ -8,9 +8,9 @@ export class ElectionSafety implements Checker {
   readonly sentence = "In every term at most one replica is elected leader.";
   private readonly leaderOf = new Map<Term, ReplicaId>();
 
-  observe(shown: Observation): Violation | undefined {
-    if (shown.role !== "leader") return undefined;
-    const { currentTerm: term, replicaId, at } = shown;
+  observe(observed: Observation): Violation | undefined {
+    if (observed.role !== "leader") return undefined;
+    const { currentTerm: term, replicaId, at } = observed;
     const first = this.leaderOf.get(term);
     if (first === undefined) this.leaderOf.set(term, replicaId);
     if (first === undefined || first === replicaId) return undefined;

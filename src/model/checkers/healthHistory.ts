@@ -58,8 +58,8 @@ export class HealthHistory {
   }
 
   /** Records if a replica is fit: up, not paused, at full speed, with a true clock and a log that can take entries. */
-  setFit(at: Micros, id: ReplicaId, fit: boolean): void {
-    this.setSince(this.fitSince, at, id, fit);
+  setFit(at: Micros, id: ReplicaId, isFit: boolean): void {
+    this.setSince(this.fitSince, at, id, isFit);
   }
 
   /** Records whether the replica `id` is up and not paused, however slow or faulty it is. */
@@ -68,10 +68,10 @@ export class HealthHistory {
   }
 
   /** Records since when a condition has held for a replica, extending the list as needed. */
-  private setSince(since: Micros[], at: Micros, id: ReplicaId, holds: boolean): void {
-    while (since.length < id) since.push(NEVER);
-    if ((since[slotOf(id)] !== NEVER) === holds) return;
-    since[slotOf(id)] = holds ? at : NEVER;
+  private setSince(sinceBySlot: Micros[], at: Micros, id: ReplicaId, isTrue: boolean): void {
+    while (sinceBySlot.length < id) sinceBySlot.push(NEVER);
+    if ((sinceBySlot[slotOf(id)] !== NEVER) === isTrue) return;
+    sinceBySlot[slotOf(id)] = isTrue ? at : NEVER;
     this.changes += 1;
   }
 
@@ -83,10 +83,10 @@ export class HealthHistory {
   }
 
   /** Records whether messages pass from `from` to `to`. */
-  setOpen(at: Micros, from: ReplicaId, to: ReplicaId, open: boolean): void {
+  setOpen(at: Micros, from: ReplicaId, to: ReplicaId, isOpen: boolean): void {
     const links = this.openSince[slotOf(from)] ?? [];
     this.openSince[slotOf(from)] = links;
-    this.setSince(links, at, to, open);
+    this.setSince(links, at, to, isOpen);
   }
 
   /** Records that the user has interfered with `id` or its messages: every time limit for it starts again. */
@@ -106,9 +106,9 @@ export class HealthHistory {
   /** Time since which messages have passed both ways between `a` and `b`; {@link NEVER} if they do not. */
   private connectedSince(a: ReplicaId, b: ReplicaId): Micros {
     const [from, to] = [slotOf(a), slotOf(b)];
-    const there = this.openSince[from]?.[to] ?? NEVER;
-    const back = this.openSince[to]?.[from] ?? NEVER;
-    return later(there, back);
+    const outboundSince = this.openSince[from]?.[to] ?? NEVER;
+    const inboundSince = this.openSince[to]?.[from] ?? NEVER;
+    return later(outboundSince, inboundSince);
   }
 
   /** Time since which `a` and `b` have been fit and connected both ways; {@link NEVER} if they are not. */
@@ -119,18 +119,21 @@ export class HealthHistory {
 
   /** True if `id` has been running and connected with enough running replicas for a majority since `since`. */
   reachesMajority(id: ReplicaId, since: Micros): boolean {
-    const isRunning = (other: ReplicaId) => (this.runningSince[slotOf(other)] ?? NEVER) <= since;
+    const isRunning = (voter: ReplicaId) => (this.runningSince[slotOf(voter)] ?? NEVER) <= since;
     if (!isRunning(id)) return false;
-    const reached = this.voters.filter(
-      (other) => other === id || (isRunning(other) && this.connectedSince(id, other) <= since),
+    const reachableVoters = this.voters.filter(
+      (voter) => voter === id || (isRunning(voter) && this.connectedSince(id, voter) <= since),
     );
-    return this.isMajority(reached);
+    return this.isMajority(reachableVoters);
   }
 
   /** The replicas that have been fit and connected with `id` since `since`, `id` first; empty if `id` is unfit. */
   companyOf(id: ReplicaId, since: Micros): readonly ReplicaId[] {
     if ((this.fitSince[slotOf(id)] ?? NEVER) > since) return [];
-    return [id, ...this.voters.filter((other) => other !== id && this.togetherSince(id, other) <= since)];
+    return [
+      id,
+      ...this.voters.filter((otherVoter) => otherVoter !== id && this.togetherSince(id, otherVoter) <= since),
+    ];
   }
 
   /** True if the replica `id` has handled its messages in time since `since`. */
@@ -153,24 +156,24 @@ export class HealthHistory {
    */
   majoritySince(since: Micros, onTimeSince?: Micros): readonly ReplicaId[] | undefined {
     const fit = this.voters.filter((id) => (this.fitSince[slotOf(id)] ?? NEVER) <= since);
-    const able = onTimeSince === undefined ? fit : fit.filter((id) => this.isOnTime(id, onTimeSince));
-    return this.without(able, { since, left: MAX_SEARCH_BRANCHES });
+    const eligible = onTimeSince === undefined ? fit : fit.filter((id) => this.isOnTime(id, onTimeSince));
+    return this.dropUntilConnected(eligible, { since, left: MAX_SEARCH_BRANCHES });
   }
 
   /** Removes replicas until all others are connected. It tries to remove either of two that are not (vertex cover). */
-  private without(
+  private dropUntilConnected(
     ids: readonly ReplicaId[],
     search: { readonly since: Micros; left: number },
   ): readonly ReplicaId[] | undefined {
     search.left -= 1;
     if (!this.isMajority(ids) || search.left < 0) return undefined;
     for (const [position, a] of ids.entries()) {
-      const b = ids.slice(position + 1).find((other) => this.togetherSince(a, other) > search.since);
+      const b = ids.slice(position + 1).find((replica) => this.togetherSince(a, replica) > search.since);
       if (b === undefined) continue;
-      for (const leaving of [a, b]) {
-        const rest = ids.filter((id) => id !== leaving);
-        const found = this.without(rest, search);
-        if (found !== undefined) return found;
+      for (const droppedId of [a, b]) {
+        const remaining = ids.filter((id) => id !== droppedId);
+        const connected = this.dropUntilConnected(remaining, search);
+        if (connected !== undefined) return connected;
       }
       return undefined;
     }

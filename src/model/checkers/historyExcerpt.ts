@@ -25,71 +25,73 @@ function solve(operations: Operations, initial: number): readonly number[] | fal
       endedAt: endOf(operation),
     }),
   );
-  const found = findLinearization(register, String(initial));
-  return found === false ? false : found?.map(({ process }) => Number(process));
+  const linearization = findLinearization(register, String(initial));
+  return linearization === false ? false : linearization?.map(({ process }) => Number(process));
 }
 
 /** The writes that a read may have seen. Showing the read without them would invent a violation. */
-function findSources(read: ItemOperation, all: Operations): Operations {
+function findSources(read: ItemOperation, operations: Operations): Operations {
   if (read.kind !== "read") return [];
-  const writes = all.filter(
+  const writes = operations.filter(
     (write) =>
       write.kind === "write" && canTakeEffect(write) && write.value === read.value && write.startedAt <= endOf(read),
   );
   return writes.filter(
-    (write) => !writes.some((later) => endOf(write) < later.startedAt && endOf(later) < read.startedAt),
+    (write) => !writes.some((laterWrite) => endOf(write) < laterWrite.startedAt && endOf(laterWrite) < read.startedAt),
   );
 }
 
 /** Removes every operation that the violation does not need. The newest go first, so the first violation remains. */
-function minimiseConflict(all: Operations, initial: number): Operations {
-  let conflict = all.filter(canTakeEffect);
+function minimiseConflict(operations: Operations, initial: number): Operations {
+  let conflict = operations.filter(canTakeEffect);
   const tryWithout = (operation: ItemOperation): void => {
-    const rest = conflict.filter((other) => other !== operation);
-    if (solve(rest, initial) === false) conflict = rest;
+    const remaining = conflict.filter((otherOperation) => otherOperation !== operation);
+    if (solve(remaining, initial) === false) conflict = remaining;
   };
   for (const operation of conflict.toReversed()) if (operation.kind === "read") tryWithout(operation);
-  const sources = new Set(conflict.flatMap((operation) => findSources(operation, all)));
+  const sources = new Set(conflict.flatMap((operation) => findSources(operation, operations)));
   for (const operation of conflict.toReversed())
     if (operation.kind === "write" && !sources.has(operation)) tryWithout(operation);
   return conflict;
 }
 
 /** The first violation, and as many of the newest operations as fit, so that the user sees what they have just done. */
-function excerptWithConflict(all: Operations, initial: number): HistoryExcerpt {
-  const conflict = minimiseConflict(all, initial);
-  let shown = new Set(conflict);
-  for (const operation of all.toReversed()) {
-    if (shown.size >= MAX_EXCERPT_OPERATIONS) break;
-    const more = new Set([...shown, operation, ...findSources(operation, all)]);
-    if (more.size <= MAX_EXCERPT_OPERATIONS) shown = more;
+function excerptWithConflict(allOperations: Operations, initial: number): HistoryExcerpt {
+  const conflict = minimiseConflict(allOperations, initial);
+  let excerpt = new Set(conflict);
+  for (const operation of allOperations.toReversed()) {
+    if (excerpt.size >= MAX_EXCERPT_OPERATIONS) break;
+    const extendedExcerpt = new Set([...excerpt, operation, ...findSources(operation, allOperations)]);
+    if (extendedExcerpt.size <= MAX_EXCERPT_OPERATIONS) excerpt = extendedExcerpt;
   }
-  const operations = all.filter((operation) => shown.has(operation));
+  const operations = allOperations.filter((operation) => excerpt.has(operation));
   return { operations, initial, solution: { kind: "conflict", conflict: conflict.map(({ id }) => id) } };
 }
 
 /** The operations that took effect last, starting from the value that the earlier operations left. */
-function excerptOfSequence(all: Operations, initial: number, sequence: readonly number[]): HistoryExcerpt {
-  const placed = sequence.flatMap((id) => all.find((operation) => operation.id === id) ?? []);
+function excerptOfSequence(operations: Operations, initial: number, sequence: readonly number[]): HistoryExcerpt {
+  const orderedOperations = sequence.flatMap((id) => operations.find((operation) => operation.id === id) ?? []);
   const times = new Map<ItemOperation, number>();
   let time = 0;
-  for (const operation of placed) {
+  for (const operation of orderedOperations) {
     time = Math.max(time, operation.startedAt);
     times.set(operation, time);
   }
-  for (const operation of all) if (!times.has(operation)) times.set(operation, operation.startedAt);
+  for (const operation of operations) if (!times.has(operation)) times.set(operation, operation.startedAt);
   const newest = [...times].sort(([, a], [, b]) => a - b).slice(-MAX_EXCERPT_OPERATIONS);
-  const shown = new Set(newest.map(([{ id }]) => id));
+  const includedIds = new Set(newest.map(([{ id }]) => id));
   return {
-    operations: all.filter(({ id }) => shown.has(id)),
-    initial: placed.findLast(({ id }) => !shown.has(id))?.value ?? initial,
-    solution: { kind: "linearizable", sequence: sequence.filter((id) => shown.has(id)) },
+    operations: operations.filter(({ id }) => includedIds.has(id)),
+    initial: orderedOperations.findLast(({ id }) => !includedIds.has(id))?.value ?? initial,
+    solution: { kind: "linearizable", sequence: sequence.filter((id) => includedIds.has(id)) },
   };
 }
 
-/** Solves the history of an item whose first value was `initial`. `all` is sorted by start time. */
-export function selectExcerpt(all: Operations, initial: number): HistoryExcerpt {
-  const sequence = solve(all, initial);
+/** Solves the history of an item whose first value was `initial`. `operations` is sorted by start time. */
+export function selectExcerpt(operations: Operations, initial: number): HistoryExcerpt {
+  const sequence = solve(operations, initial);
   if (sequence === undefined) return { operations: [], initial, solution: { kind: "undecided" } };
-  return sequence === false ? excerptWithConflict(all, initial) : excerptOfSequence(all, initial, sequence);
+  return sequence === false
+    ? excerptWithConflict(operations, initial)
+    : excerptOfSequence(operations, initial, sequence);
 }

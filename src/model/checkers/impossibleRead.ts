@@ -12,10 +12,10 @@ interface ObservedValue {
 }
 
 /** The two latest observations of different values: at least one of them differs from any value that is read later. */
-function keepLatestTwo(seen: readonly ObservedValue[], next: ObservedValue): readonly ObservedValue[] {
+function keepLatestTwo(latestValues: readonly ObservedValue[], next: ObservedValue): readonly ObservedValue[] {
   const latest = new Map<RegisterValue, ObservedValue>();
-  for (const one of [...seen, next].sort((a, b) => b.since - a.since)) {
-    if (!latest.has(one.value)) latest.set(one.value, one);
+  for (const observed of [...latestValues, next].sort((a, b) => b.since - a.since)) {
+    if (!latest.has(observed.value)) latest.set(observed.value, observed);
   }
   return [...latest.values()].slice(0, 2);
 }
@@ -29,31 +29,33 @@ export function findImpossibleRead(
   initial: RegisterValue | undefined,
   mayBegin: (value: RegisterValue) => boolean = () => true,
 ): HistoryOperation | undefined {
-  const begun = [...operations].sort((a, b) => a.startedAt - b.startedAt).values();
-  const ended = operations.filter(({ endedAt }) => Number.isFinite(endedAt)).sort((a, b) => a.endedAt - b.endedAt);
+  const byStartTime = [...operations].sort((a, b) => a.startedAt - b.startedAt).values();
+  const byEndTime = operations.filter(({ endedAt }) => Number.isFinite(endedAt)).sort((a, b) => a.endedAt - b.endedAt);
   const start = Number.NEGATIVE_INFINITY;
-  let seen: readonly ObservedValue[] = initial === undefined ? [] : [{ value: initial, since: start }];
+  let latestValues: readonly ObservedValue[] = initial === undefined ? [] : [{ value: initial, since: start }];
   /** For each value, the last time at which an operation may have written it. */
-  const written = new Map<RegisterValue, number>(initial === undefined ? [] : [[initial, start]]);
+  const writeTimes = new Map<RegisterValue, number>(initial === undefined ? [] : [[initial, start]]);
   const seenBefore = new Map<HistoryOperation, readonly ObservedValue[]>();
-  let next = begun.next();
-  for (const operation of ended) {
+  let next = byStartTime.next();
+  for (const operation of byEndTime) {
     // An operation that starts at the time at which another ends overlaps it.
-    for (; next.done !== true && next.value.startedAt <= operation.endedAt; next = begun.next()) {
+    for (; next.done !== true && next.value.startedAt <= operation.endedAt; next = byStartTime.next()) {
       const { kind, value, expected, endedAt } = next.value;
-      seenBefore.set(next.value, seen);
+      seenBefore.set(next.value, latestValues);
       // A compare-and-set that writes the value that it expects needs another operation that wrote the value before.
-      if (kind !== "get" && value !== expected) written.set(value, Math.max(written.get(value) ?? start, endedAt));
+      if (kind !== "get" && value !== expected)
+        writeTimes.set(value, Math.max(writeTimes.get(value) ?? start, endedAt));
     }
-    const found = operation.kind === "get" ? operation.value : operation.expected;
-    if (found !== undefined) {
-      const until = written.get(found);
-      if (until === undefined && initial === undefined && !mayBegin(found)) return operation;
-      const isOther = ({ value, since }: ObservedValue) => value !== found && (until === undefined || since > until);
+    const observedValue = operation.kind === "get" ? operation.value : operation.expected;
+    if (observedValue !== undefined) {
+      const until = writeTimes.get(observedValue);
+      if (until === undefined && initial === undefined && !mayBegin(observedValue)) return operation;
+      const isOther = ({ value, since }: ObservedValue) =>
+        value !== observedValue && (until === undefined || since > until);
       if (seenBefore.get(operation)?.some(isOther)) return operation;
     }
     seenBefore.delete(operation);
-    seen = keepLatestTwo(seen, { value: operation.value, since: operation.startedAt });
+    latestValues = keepLatestTwo(latestValues, { value: operation.value, since: operation.startedAt });
   }
   return undefined;
 }

@@ -8,10 +8,10 @@ export class LeaderAppendOnly implements Checker {
   readonly name = "LeaderAppendOnly";
   readonly sentence = "A leader only ever appends to its log.";
 
-  observe(shown: Observation, { before, removed, firstNew }: ReplicaChange): Violation | undefined {
-    const { role, currentTerm: term, replicaId, at } = shown;
-    const ledBefore = before?.role === "leader" && before.currentTerm === term;
-    if (!removed || role !== "leader" || !ledBefore) return undefined;
+  observe(observed: Observation, { before, removed, firstNew }: ReplicaChange): Violation | undefined {
+    const { role, currentTerm: term, replicaId, at } = observed;
+    const wasLeader = before?.role === "leader" && before.currentTerm === term;
+    if (!removed || role !== "leader" || !wasLeader) return undefined;
     return {
       verdict: this.name,
       at,

@@ -27,34 +27,34 @@ export class LeaderCompleteness implements Checker {
   private readonly leaders = new Map<ReplicaId, Leader>();
   private highest = 0;
 
-  observe(shown: Observation, { before }: ReplicaChange): Violation | undefined {
-    const { replicaId, role, currentTerm: term, log } = shown;
-    let found: Violation | undefined;
+  observe(observed: Observation, { before }: ReplicaChange): Violation | undefined {
+    const { replicaId, role, currentTerm: term, log } = observed;
+    let violation: Violation | undefined;
     if (role === "leader") {
       this.leaders.set(replicaId, { term, log });
-      if (before?.role !== "leader" || before.currentTerm !== term) found = this.checkLeader(shown);
+      if (before?.role !== "leader" || before.currentTerm !== term) violation = this.checkLeader(observed);
     } else {
       this.leaders.delete(replicaId);
     }
-    return this.commit(shown) ?? found;
+    return this.commit(observed) ?? violation;
   }
 
   /** Looks for committed entries that a new leader lacks, from the newest back: a log with one has all before it. */
-  private checkLeader(shown: Observation): Violation | undefined {
+  private checkLeader(observed: Observation): Violation | undefined {
     const missing: Committed[] = [];
-    for (let index = this.highest; index > shown.log.snapshot.lastIncludedIndex; index -= 1) {
+    for (let index = this.highest; index > observed.log.snapshot.lastIncludedIndex; index -= 1) {
       const entry = this.committed.get(index);
       if (entry === undefined) break;
-      if (entry.inTerm >= shown.currentTerm) continue;
-      if (observedTermAt(shown.log, index) === entry.term) break;
+      if (entry.inTerm >= observed.currentTerm) continue;
+      if (observedTermAt(observed.log, index) === entry.term) break;
       missing.push(entry);
     }
-    return this.violation(shown, shown.replicaId, shown.currentTerm, missing);
+    return this.violation(observed, observed.replicaId, observed.currentTerm, missing);
   }
 
-  private commit(shown: Observation): Violation | undefined {
-    const { commitIndex, log, currentTerm: inTerm, replicaId: seenAt } = shown;
-    let found: Violation | undefined;
+  private commit(observed: Observation): Violation | undefined {
+    const { commitIndex, log, currentTerm: inTerm, replicaId: seenAt } = observed;
+    let violation: Violation | undefined;
     for (let index = this.highest + 1; index <= commitIndex; index += 1) {
       const term = observedTermAt(log, index);
       this.highest = index;
@@ -62,23 +62,23 @@ export class LeaderCompleteness implements Checker {
       const entry = { index: logIndex(index), term, inTerm, seenAt };
       this.committed.set(index, entry);
       this.committed.delete(index - REMEMBERED_INDEXES);
-      found ??= this.checkLaterLeaders(shown, entry);
+      violation ??= this.checkLaterLeaders(observed, entry);
     }
-    return found;
+    return violation;
   }
 
-  private checkLaterLeaders(shown: Observation, entry: Committed): Violation | undefined {
+  private checkLaterLeaders(observed: Observation, entry: Committed): Violation | undefined {
     for (const [id, leader] of this.leaders) {
       if (leader.term <= entry.inTerm || leader.log.snapshot.lastIncludedIndex >= entry.index) continue;
       if (observedTermAt(leader.log, entry.index) !== entry.term)
-        return this.violation(shown, id, leader.term, [entry]);
+        return this.violation(observed, id, leader.term, [entry]);
     }
     return undefined;
   }
 
   /** The violation for the committed entries that `leader` lacks, the newest first. The message names the oldest. */
   private violation(
-    shown: Observation,
+    observed: Observation,
     leader: ReplicaId,
     term: Term,
     missing: readonly Committed[],
@@ -88,7 +88,7 @@ export class LeaderCompleteness implements Checker {
     const { index, seenAt, inTerm } = oldest;
     return {
       verdict: this.name,
-      at: shown.at,
+      at: observed.at,
       replicas: [leader, seenAt],
       term,
       index,

@@ -22,13 +22,13 @@ interface Leadership {
 
 export class LeaderStability {
   readonly sentence = "A healthy leader that can reach a majority stays leader.";
-  private readonly circumstances: HealthHistory;
+  private readonly health: HealthHistory;
   /** The current leadership of each replica, by its id; undefined for replicas that do not lead. */
   private readonly leaderships: (Leadership | undefined)[] = [];
   private excusedTerm = 0;
 
-  constructor(circumstances: HealthHistory) {
-    this.circumstances = circumstances;
+  constructor(health: HealthHistory) {
+    this.health = health;
   }
 
   /** True if `id` led at its last observation. Only such replicas, and leaders, must be passed to {@link observe}. */
@@ -37,15 +37,15 @@ export class LeaderStability {
   }
 
   /** Observes a replica after an event. Returns a violation if a healthy leader was deposed. */
-  observe(at: Micros, id: ReplicaId, leads: boolean, term: Term): LeaderStabilityViolation | undefined {
-    const known = this.leaderships[id];
-    if (leads) {
-      if (known?.term !== term) this.leaderships[id] = { term, since: at };
+  observe(at: Micros, id: ReplicaId, isLeader: boolean, term: Term): LeaderStabilityViolation | undefined {
+    const leadership = this.leaderships[id];
+    if (isLeader) {
+      if (leadership?.term !== term) this.leaderships[id] = { term, since: at };
       return undefined;
     }
-    if (known === undefined) return undefined;
+    if (leadership === undefined) return undefined;
     this.leaderships[id] = undefined;
-    return this.judge(at, id, known, term);
+    return this.checkStepDown(at, id, leadership, term);
   }
 
   /** Records a crash: the replica was not deposed. */
@@ -58,19 +58,24 @@ export class LeaderStability {
     if (term > this.excusedTerm) this.excusedTerm = term;
   }
 
-  private judge(at: Micros, id: ReplicaId, led: Leadership, newTerm: Term): LeaderStabilityViolation | undefined {
-    const { longestTimeout } = this.circumstances;
+  private checkStepDown(
+    at: Micros,
+    id: ReplicaId,
+    leadership: Leadership,
+    newTerm: Term,
+  ): LeaderStabilityViolation | undefined {
+    const { longestTimeout } = this.health;
     const since = timeBefore(at, longestTimeout);
-    if (led.since > since || led.term < this.excusedTerm) return undefined;
-    const company = this.circumstances.companyOf(id, since);
-    if (!this.circumstances.isMajority(company)) return undefined;
-    const onTime = company.filter((one) => this.circumstances.isOnTime(one, since));
-    const excuse = !this.circumstances.isMajority(onTime) || onTime[0] !== id ? TOO_BUSY : "";
-    const others = company.slice(1).map(nameOf).join(", ");
-    const support = others === "" ? "healthy and the only voter" : `healthy and connected to ${others}`;
-    const because = newTerm > led.term ? `term ${newTerm} deposed it` : "it stepped down";
-    const duration = toSeconds(micros(at - led.since));
-    const message = `${nameOf(id)} had led term ${led.term} for ${duration} s, ${support}, when ${because}.`;
-    return { name: "LeaderStability", since, message, excuse };
+    if (leadership.since > since || leadership.term < this.excusedTerm) return undefined;
+    const reachableReplicas = this.health.companyOf(id, since);
+    if (!this.health.isMajority(reachableReplicas)) return undefined;
+    const onTime = reachableReplicas.filter((replica) => this.health.isOnTime(replica, since));
+    const exemption = !this.health.isMajority(onTime) || onTime[0] !== id ? TOO_BUSY : "";
+    const peerNames = reachableReplicas.slice(1).map(nameOf).join(", ");
+    const healthText = peerNames === "" ? "healthy and the only voter" : `healthy and connected to ${peerNames}`;
+    const causeText = newTerm > leadership.term ? `term ${newTerm} deposed it` : "it stepped down";
+    const duration = toSeconds(micros(at - leadership.since));
+    const message = `${nameOf(id)} had led term ${leadership.term} for ${duration} s, ${healthText}, when ${causeText}.`;
+    return { name: "LeaderStability", since, message, excuse: exemption };
   }
 }

@@ -85,38 +85,42 @@ function explainStampInversion(cluster: ClusterConfig, clocks: string): string {
 export function whyNotGuaranteedLeaderless(
   name: VerdictName,
   cluster: ClusterConfig,
-  withdrawn: LeaderlessWithdrawals,
+  withdrawals: LeaderlessWithdrawals,
 ): string {
-  const { storage, clocks, absence, blindness } = withdrawn;
+  const { storage, clocks, absence, blindness } = withdrawals;
   const { readRepair } = leaderlessConfigOf(cluster);
-  const forgetful = cluster.rules.persistLog ? "" : "the rule persistLog is off";
-  const kept = firstReason(storage, forgetful, explainStampInversion(cluster, clocks));
+  const persistenceReason = cluster.rules.persistLog ? "" : "the rule persistLog is off";
+  const durabilityReason = firstReason(storage, persistenceReason, explainStampInversion(cluster, clocks));
   // Settings are named first, since they remain when a fault is over.
-  const fresh = joinReasons(
+  const freshnessReason = joinReasons(
     firstReason(explainQuorumGap(cluster, cluster.replicaCount), explainRegionalQuorums(cluster)),
-    kept,
+    durabilityReason,
   );
-  const repaired = readRepair === "blocking" ? "" : "read repair is not blocking";
+  const readRepairReason = readRepair === "blocking" ? "" : "read repair is not blocking";
   switch (name) {
     case "AcknowledgedWritesKept":
-      return kept;
+      return durabilityReason;
     case "FreshReads":
     case "ReadYourWrites":
-      return fresh;
+      return freshnessReason;
     case "MonotonicReads":
     case "Linearizability":
-      return fresh || repaired;
+      return freshnessReason || readRepairReason;
     case "FreshReadsInRegion":
     case "ReadYourWritesInRegion":
-      return joinReasons(firstReason(explainRegionalQuorumGap(cluster), explainUnreadVersions(cluster)), kept);
+      return joinReasons(
+        firstReason(explainRegionalQuorumGap(cluster), explainUnreadVersions(cluster)),
+        durabilityReason,
+      );
     case "MonotonicReadsInRegion":
       return (
-        joinReasons(firstReason(explainRegionalQuorumGap(cluster), explainUnreadVersions(cluster)), kept) || repaired
+        joinReasons(firstReason(explainRegionalQuorumGap(cluster), explainUnreadVersions(cluster)), durabilityReason) ||
+        readRepairReason
       );
     case "DeletedStaysDeleted":
       // Each replica forgets deletes by its own clock, whichever clock made the stamp.
       return firstReason(
-        kept,
+        durabilityReason,
         clocks,
         explainUnreadVersions(cluster),
         explainEarlyTombstoneExpiry(cluster),

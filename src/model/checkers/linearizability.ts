@@ -62,7 +62,7 @@ export class Linearizability {
   private readonly ids = new Map<string, ItemState>();
   private readonly operations = new Map<OperationKey, Operation>();
   /** The attempts at each write request that was repeated, in order. They are few: the user has to ask for each. */
-  private readonly repeated = new Map<RequestId, Operation[]>();
+  private readonly attemptsByRequest = new Map<RequestId, Operation[]>();
   private repetitions = 0;
 
   /** `initial` returns the version of an item at virtual time 0, or undefined if there is none. */
@@ -72,15 +72,15 @@ export class Linearizability {
 
   /** Records that a client has started to read the item `id`. */
   asked(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
-    this.open("read", at, client, requestId, id).entry.register.startRead(at);
+    this.openOperation("read", at, client, requestId, id).entry.register.startRead(at);
   }
 
   /** Records that a client has started to write. Do not call this for a repetition that a leader recognises. */
   wrote(at: Micros, client: ClientId, requestId: RequestId, kind: "put" | "delete", id: string): void {
     const key = this.nextKey(requestId);
-    const operation = this.open(kind, at, client, key, id);
+    const operation = this.openOperation(kind, at, client, key, id);
     const { register } = operation.entry;
-    this.repeated.get(requestId)?.push(operation);
+    this.attemptsByRequest.get(requestId)?.push(operation);
     if (kind === "put") register.startPut();
     else register.startDelete(key, at);
   }
@@ -90,24 +90,24 @@ export class Linearizability {
     const key = this.writerOf(requestId, version);
     const operation = this.operations.get(key);
     if (operation?.kind !== "put") return undefined;
-    const before = operation.version;
-    if (before !== undefined && compareVersions(before, version) === 0) return undefined;
+    const previousVersion = operation.version;
+    if (previousVersion !== undefined && compareVersions(previousVersion, version) === 0) return undefined;
     operation.version = version;
     const { entry, startedAt } = operation;
-    const conflict = entry.register.place(version, key, startedAt, before === undefined);
+    const conflict = entry.register.place(version, key, startedAt, previousVersion === undefined);
     return conflict === undefined ? undefined : createWriteViolation(operation, version, conflict);
   }
 
   /** Records the acknowledgement of a write, even if its client had given up. */
   acknowledged(at: Micros, requestId: RequestId, version: Version): LinearizabilityViolation | undefined {
-    const found = this.placed(requestId, version);
+    const violation = this.placed(requestId, version);
     const key = this.writerOf(requestId, version);
     const operation = this.close(key);
     if (operation?.kind === "put") operation.entry.register.endPut(version, at);
     if (operation?.kind === "delete") operation.entry.register.endDelete(key, at);
     // The acknowledged attempt may be an earlier one. Then the outcome of the last attempt stays unknown.
     this.ended(requestId);
-    return found;
+    return violation;
   }
 
   /** True if {@link answered} would accept this answer without checking it. */
@@ -125,7 +125,7 @@ export class Linearizability {
 
   /** Records that a client has given up a request. A write may still take effect, even a refused one if duplicated. */
   ended(requestId: RequestId): void {
-    const key = this.repeated.get(requestId)?.at(-1)?.key ?? requestId;
+    const key = this.attemptsByRequest.get(requestId)?.at(-1)?.key ?? requestId;
     const operation = this.operations.get(key);
     if (operation === undefined || operation.givenUp) return;
     const { kind, entry, startedAt } = operation;
@@ -141,8 +141,8 @@ export class Linearizability {
 
   private nextKey(requestId: RequestId): OperationKey {
     const first = this.operations.get(requestId);
-    if (first !== undefined && !this.repeated.has(requestId)) this.repeated.set(requestId, [first]);
-    if (!this.repeated.has(requestId)) return requestId;
+    if (first !== undefined && !this.attemptsByRequest.has(requestId)) this.attemptsByRequest.set(requestId, [first]);
+    if (!this.attemptsByRequest.has(requestId)) return requestId;
     this.repetitions += 1;
     return -this.repetitions;
   }
@@ -152,14 +152,23 @@ export class Linearizability {
    * attempt would take effect just as late. Of deletes the first is assumed, which never causes a false alarm.
    */
   private writerOf(requestId: RequestId, version: Version): OperationKey {
-    const attempts = this.repeated.get(requestId);
+    const attempts = this.attemptsByRequest.get(requestId);
     if (attempts === undefined) return requestId;
-    const made = attempts.find((attempt) => attempt.version && compareVersions(attempt.version, version) === 0);
-    const next = made ?? attempts.findLast((attempt) => attempt.kind === "put" && attempt.version === undefined);
+    const matchingAttempt = attempts.find(
+      (attempt) => attempt.version && compareVersions(attempt.version, version) === 0,
+    );
+    const next =
+      matchingAttempt ?? attempts.findLast((attempt) => attempt.kind === "put" && attempt.version === undefined);
     return next?.key ?? requestId;
   }
 
-  private open(kind: Operation["kind"], startedAt: Micros, client: ClientId, key: OperationKey, id: string): Operation {
+  private openOperation(
+    kind: Operation["kind"],
+    startedAt: Micros,
+    client: ClientId,
+    key: OperationKey,
+    id: string,
+  ): Operation {
     let entry = this.ids.get(id);
     if (entry === undefined) {
       entry = { register: new AtomicRegisterChecker(this.initial(id)), givenUp: [] };
@@ -194,13 +203,14 @@ function createReadViolation(
   { replacedBy }: Conflict,
 ): LinearizabilityViolation {
   const { client, id, startedAt } = operation;
-  const shown =
+  const resultText =
     version === undefined
       ? `was told that ${quoteIfAmbiguous(id)} does not exist`
       : `read ${quoteIfAmbiguous(id)} as of ${describeVersion(version)}`;
   const writer = replacedBy?.version === undefined ? "its deletion" : describeVersion(replacedBy.version);
-  const why = replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
-  const message = `${nameOf(client)} ${shown}, ${why}.`;
+  const reasonText =
+    replacedBy === undefined ? "which nobody had written" : `although ${writer} had already taken effect`;
+  const message = `${nameOf(client)} ${resultText}, ${reasonText}.`;
   return { name: "Linearizability", askedAt: startedAt, missed: replacedBy, message };
 }
 

@@ -54,17 +54,17 @@ interface LeaderObservation {
 export class Liveness {
   readonly sentence =
     "Once a majority has been healthy and connected for ten election timeouts, it has a leader and pending entries commit.";
-  private readonly circumstances: HealthHistory;
+  private readonly health: HealthHistory;
   /** The current leadership of each replica, by its id; undefined for replicas that do not lead. */
   private readonly leaderships: (Leadership | undefined)[] = [];
   /** The last time at which a leader was connected with a majority and had committed its no-op. */
   private ledAt: Micros;
   private nextCheckAt: Micros;
 
-  constructor(circumstances: HealthHistory, at: Micros = ZERO) {
-    this.circumstances = circumstances;
+  constructor(health: HealthHistory, at: Micros = ZERO) {
+    this.health = health;
     this.ledAt = at;
-    this.nextCheckAt = after(at, circumstances.longestTimeout);
+    this.nextCheckAt = after(at, health.longestTimeout);
   }
 
   /** A shorter check for a replica that has not changed. Returns false if entries are pending: call {@link observe}. */
@@ -76,16 +76,16 @@ export class Liveness {
     return true;
   }
 
-  observe(at: Micros, id: ReplicaId, facts: LeaderObservation): void {
-    const known = this.leaderships[id];
-    if (!facts.leads) {
+  observe(at: Micros, id: ReplicaId, observation: LeaderObservation): void {
+    const current = this.leaderships[id];
+    if (!observation.leads) {
       this.stopped(at, id);
       return;
     }
-    const leadership = known?.term === facts.term ? known : this.begin(id, facts);
-    leadership.commits ||= facts.commitIndex >= leadership.noopIndex;
-    leadership.isSettled = facts.lastIndex <= facts.commitIndex;
-    this.markPending(at, leadership, facts);
+    const leadership = current?.term === observation.term ? current : this.begin(id, observation);
+    leadership.commits ||= observation.commitIndex >= leadership.noopIndex;
+    leadership.isSettled = observation.lastIndex <= observation.commitIndex;
+    this.markPending(at, leadership, observation);
     this.noteLeading(at, leadership);
   }
 
@@ -100,19 +100,22 @@ export class Liveness {
   /** Returns a violation if there was no progress in the span that ends now. Most calls take only one comparison. */
   check(at: Micros): LivenessViolation | undefined {
     if (at < this.nextCheckAt) return undefined;
-    const { longestTimeout } = this.circumstances;
+    const { longestTimeout } = this.health;
     this.nextCheckAt = after(at, longestTimeout);
     for (const leadership of this.leaderships) if (leadership !== undefined) this.noteLeading(at, leadership);
     const since = timeBefore(at, micros(longestTimeout * TIMEOUTS_IN_SPAN));
     if (since < 0) return undefined;
-    return this.ledAt <= since ? this.nobodyLed(at, since) : this.stuck(at, since);
+    return this.ledAt <= since ? this.nobodyLed(at, since) : this.checkStuckWrite(at, since);
   }
 
   /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
   isStalled(at: Micros): boolean {
-    const since = timeBefore(at, this.circumstances.longestTimeout);
+    const since = timeBefore(at, this.health.longestTimeout);
     return !this.leaderships.some(
-      (one) => one?.commits && (one.pending[0]?.at ?? at) > since && this.circumstances.reachesMajority(one.id, at),
+      (leadership) =>
+        leadership?.commits &&
+        (leadership.pending[0]?.at ?? at) > since &&
+        this.health.reachesMajority(leadership.id, at),
     );
   }
 
@@ -136,46 +139,48 @@ export class Liveness {
     if (lastIndex <= commitIndex || pending.length > TIMEOUTS_IN_SPAN) return;
     const newest = pending.at(-1);
     const isNew = newest === undefined || newest.index < lastIndex;
-    if (isNew && (newest === undefined || at - newest.at >= this.circumstances.longestTimeout)) {
+    if (isNew && (newest === undefined || at - newest.at >= this.health.longestTimeout)) {
       pending.push({ index: lastIndex, at });
     }
   }
 
   private noteLeading(at: Micros, leadership: Leadership): void {
     if (!leadership.commits) return;
-    const { changes } = this.circumstances;
+    const { changes } = this.health;
     if (leadership.changesSeen !== changes) {
       leadership.changesSeen = changes;
-      leadership.connected = this.circumstances.reachesMajority(leadership.id, at);
+      leadership.connected = this.health.reachesMajority(leadership.id, at);
     }
     if (leadership.connected) this.ledAt = at;
   }
 
   private excuseSince(since: Micros): string {
-    return this.circumstances.isTooBusy(since, since) ? TOO_BUSY : "";
+    return this.health.isTooBusy(since, since) ? TOO_BUSY : "";
   }
 
   private nobodyLed(at: Micros, since: Micros): LivenessViolation | undefined {
-    const majority = this.circumstances.majoritySince(since);
+    const majority = this.health.majoritySince(since);
     if (majority === undefined) return undefined;
     this.ledAt = at;
-    const who = majority.map(nameOf).join(", ");
-    const lacked = this.leaderships.some((one) => one?.commits === false) ? "a leader that could commit" : "a leader";
-    const message = `${who} have been healthy and connected for ${toSeconds(micros(at - since))} s without ${lacked}.`;
+    const majorityNames = majority.map(nameOf).join(", ");
+    const missingText = this.leaderships.some((leadership) => leadership?.commits === false)
+      ? "a leader that could commit"
+      : "a leader";
+    const message = `${majorityNames} have been healthy and connected for ${toSeconds(micros(at - since))} s without ${missingText}.`;
     return { name: "Liveness", since, message, excuse: this.excuseSince(since) };
   }
 
-  private stuck(at: Micros, since: Micros): LivenessViolation | undefined {
+  private checkStuckWrite(at: Micros, since: Micros): LivenessViolation | undefined {
     for (const leadership of this.leaderships) {
       const oldest = leadership?.pending[0];
       if (leadership === undefined || oldest === undefined || oldest.at > since) continue;
-      if (!this.circumstances.reachesMajority(leadership.id, since)) continue;
-      const majority = this.circumstances.majoritySince(since);
+      if (!this.health.reachesMajority(leadership.id, since)) continue;
+      const majority = this.health.majoritySince(since);
       if (majority === undefined) continue;
       leadership.pending.length = 0;
-      const waited = toSeconds(micros(at - oldest.at));
-      const who = majority.map(nameOf).join(", ");
-      const message = `${nameOf(leadership.id)} has led a majority while ${who} were healthy and connected, but entry ${oldest.index} has not committed for ${waited} s.`;
+      const waitedSeconds = toSeconds(micros(at - oldest.at));
+      const majorityNames = majority.map(nameOf).join(", ");
+      const message = `${nameOf(leadership.id)} has led a majority while ${majorityNames} were healthy and connected, but entry ${oldest.index} has not committed for ${waitedSeconds} s.`;
       return { name: "Liveness", since: oldest.at, message, excuse: this.excuseSince(since) };
     }
     return undefined;

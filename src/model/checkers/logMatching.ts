@@ -37,43 +37,43 @@ function sameContent(a: Entry, b: Entry): boolean {
 export class LogMatching implements Checker {
   readonly name = "LogMatching";
   readonly sentence = "Two logs that share an entry are the same up to that entry.";
-  private readonly known = new Map<number, SeenEntry>();
+  private readonly entriesByIndex = new Map<number, SeenEntry>();
   private forgotten = 0;
 
-  observe(shown: Observation, { firstNew }: ReplicaChange): Violation | undefined {
-    const { log } = shown;
-    let found: Violation | undefined;
+  observe(observed: Observation, { firstNew }: ReplicaChange): Violation | undefined {
+    const { log } = observed;
+    let violation: Violation | undefined;
     for (let index: number = firstNew; index <= lastIndexOf(log); index += 1) {
       const entry = observedEntryAt(log, index);
       const termBefore = observedTermAt(log, index - 1);
-      if (entry !== undefined && termBefore !== undefined) found ??= this.compare(shown, entry, termBefore);
+      if (entry !== undefined && termBefore !== undefined) violation ??= this.compare(observed, entry, termBefore);
     }
     this.forget(lastIndexOf(log) - REMEMBERED_INDEXES);
-    return found;
+    return violation;
   }
 
-  private compare(shown: Observation, entry: Entry, termBefore: Term): Violation | undefined {
+  private compare(observed: Observation, entry: Entry, termBefore: Term): Violation | undefined {
     const { index, term } = entry;
-    const newest = this.known.get(index);
-    let other = newest;
-    while (other !== undefined && other.entry.term !== term) other = other.older;
-    if (other === undefined) {
-      this.known.set(index, { entry, termBefore, seenAt: shown.replicaId, older: newest });
+    const newest = this.entriesByIndex.get(index);
+    let seenEntry = newest;
+    while (seenEntry !== undefined && seenEntry.entry.term !== term) seenEntry = seenEntry.older;
+    if (seenEntry === undefined) {
+      this.entriesByIndex.set(index, { entry, termBefore, seenAt: observed.replicaId, older: newest });
       return undefined;
     }
-    if (other.termBefore === termBefore && sameContent(other.entry, entry)) return undefined;
-    const where = other.termBefore === termBefore ? index : index - 1;
+    if (seenEntry.termBefore === termBefore && sameContent(seenEntry.entry, entry)) return undefined;
+    const mismatchIndex = seenEntry.termBefore === termBefore ? index : index - 1;
     return {
       verdict: this.name,
-      at: shown.at,
-      replicas: [shown.replicaId, other.seenAt],
+      at: observed.at,
+      replicas: [observed.replicaId, seenEntry.seenAt],
       term,
-      index: logIndex(where),
-      what: `${nameOf(shown.replicaId)} and ${nameOf(other.seenAt)} share entry ${index} of term ${term}, but not entry ${where}.`,
+      index: logIndex(mismatchIndex),
+      what: `${nameOf(observed.replicaId)} and ${nameOf(seenEntry.seenAt)} share entry ${index} of term ${term}, but not entry ${mismatchIndex}.`,
     };
   }
 
   private forget(upTo: number): void {
-    for (; this.forgotten < upTo; this.forgotten += 1) this.known.delete(this.forgotten + 1);
+    for (; this.forgotten < upTo; this.forgotten += 1) this.entriesByIndex.delete(this.forgotten + 1);
   }
 }

@@ -78,10 +78,10 @@ function comparePoints(a: Point, b: Point): number {
 
 /** Omits writes without an outcome whose value nobody has read, since they may never have taken effect. */
 function dropUnobservedWrites(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
-  const read = new Set<RegisterValue | undefined>(
+  const observedValues = new Set<RegisterValue | undefined>(
     operations.map(({ kind, value, expected }) => (kind === "get" ? value : expected)),
   );
-  return operations.filter(({ endedAt, value }) => Number.isFinite(endedAt) || read.has(value));
+  return operations.filter(({ endedAt, value }) => Number.isFinite(endedAt) || observedValues.has(value));
 }
 
 /** True for a read of the current value. If any order continues from here, one continues with this read. */
@@ -104,16 +104,16 @@ class Search {
   readonly #mayBegin: InitialValue["mayBegin"];
   readonly #limit: number;
   /** The configurations that have been tried: the operations in the order, and the value that they leave. */
-  readonly #seen = new Set<string>();
+  readonly #visitedConfigurations = new Set<string>();
   #letters = 0;
   readonly #numbers = new Map<State, number>();
   #state: State;
   /** Number of operations with an end that are not in the order yet. */
-  #open: number;
+  #unorderedCount: number;
   /** One past the index of the last operation in the linearization. */
-  #top = 0;
+  #orderedEnd = 0;
   /** The latest end of an operation that no order could include, and the values that the register may have had then. */
-  #blocked: Point | undefined;
+  #blockingEnd: Point | undefined;
   readonly #heldThere = new Set<State>();
 
   constructor(
@@ -122,11 +122,11 @@ class Search {
     limit: number,
     isOver: () => boolean,
   ) {
-    const indexed: IndexedOperation[] = [...operations]
+    const indexedOperations: IndexedOperation[] = [...operations]
       .sort((a, b) => a.startedAt - b.startedAt)
       .map((operation, index) => ({ ...operation, index, start: undefined, end: undefined }));
-    this.#head = { next: linkPoints(indexed) };
-    this.#open = indexed.filter(({ end }) => end !== undefined).length;
+    this.#head = { next: linkPoints(indexedOperations) };
+    this.#unorderedCount = indexedOperations.filter(({ end }) => end !== undefined).length;
     this.#state = initial === undefined ? UNKNOWN : initial;
     this.#mayBegin = mayBegin;
     this.#limit = limit;
@@ -136,7 +136,7 @@ class Search {
   /** Searches for an order. Returns true if there is one, and undefined if the search was given up. */
   run(): boolean | undefined {
     let point = this.#firstToTry();
-    for (let step = 1; this.#open > 0; step += 1) {
+    for (let step = 1; this.#unorderedCount > 0; step += 1) {
       if (this.#isFull() || (step % STEPS_PER_ABORT_CHECK === 0 && this.#isOver())) return undefined;
       if (point !== undefined && !point.isEnd) {
         const { operation } = point;
@@ -155,7 +155,7 @@ class Search {
   }
 
   #isFull(): boolean {
-    return this.#seen.size > this.#limit || this.#letters > this.#limit * TYPICAL_KEY_LENGTH;
+    return this.#visitedConfigurations.size > this.#limit || this.#letters > this.#limit * TYPICAL_KEY_LENGTH;
   }
 
   /** The order that {@link run} has found. */
@@ -165,7 +165,7 @@ class Search {
 
   /** The result after {@link run} has found no order. */
   unexplained(): NonLinearizableResult {
-    const { index: _, start: _start, end: _end, ...answer } = present(this.#blocked, "an end in the way").operation;
+    const { index: _, start: _start, end: _end, ...answer } = present(this.#blockingEnd, "an end in the way").operation;
     const held = [...this.#heldThere].filter((state) => state !== UNKNOWN);
     return { linearizable: false, answer, held };
   }
@@ -179,50 +179,50 @@ class Search {
   }
 
   /** True if `operation` can happen with the register's present value. */
-  #fits({ kind, value, expected }: HistoryOperation): boolean {
-    const needed = kind === "get" ? value : expected;
-    if (needed === undefined || this.#state === needed) return true;
-    return this.#state === UNKNOWN && this.#mayBegin(needed);
+  #matchesValue({ kind, value, expected }: HistoryOperation): boolean {
+    const requiredValue = kind === "get" ? value : expected;
+    if (requiredValue === undefined || this.#state === requiredValue) return true;
+    return this.#state === UNKNOWN && this.#mayBegin(requiredValue);
   }
 
   #tryToPlace(operation: IndexedOperation): boolean {
-    if (!this.#fits(operation)) return false;
-    const top = Math.max(this.#top, operation.index + 1);
-    if (!this.#isNew(operation.value, operation, top)) return false;
-    this.#stack.push({ operation, state: this.#state, top: this.#top });
+    if (!this.#matchesValue(operation)) return false;
+    const orderedEnd = Math.max(this.#orderedEnd, operation.index + 1);
+    if (!this.#isNew(operation.value, operation, orderedEnd)) return false;
+    this.#stack.push({ operation, state: this.#state, top: this.#orderedEnd });
     this.#state = operation.value;
-    this.#top = top;
+    this.#orderedEnd = orderedEnd;
     for (const point of [operation.start, operation.end]) if (point !== undefined) this.#lift(point);
-    if (operation.end !== undefined) this.#open -= 1;
+    if (operation.end !== undefined) this.#unorderedCount -= 1;
     return true;
   }
 
   /** Remembers the configuration after `next` by the operations that are left. Returns false if it was tried before. */
-  #isNew(state: State, next: IndexedOperation, top: number): boolean {
-    let key = `${this.#numberOf(state)}:${top}`;
+  #isNew(state: State, next: IndexedOperation, orderedEnd: number): boolean {
+    let key = `${this.#numberOf(state)}:${orderedEnd}`;
     for (let point = this.#head.next; point !== undefined; point = point.next) {
       const { isEnd, operation } = point;
       if (isEnd || operation === next) continue;
-      if (operation.index >= top) break;
+      if (operation.index >= orderedEnd) break;
       key += `,${operation.index}`;
     }
     this.#letters += key.length;
-    const before = this.#seen.size;
-    return this.#seen.add(key).size > before;
+    const previousSize = this.#visitedConfigurations.size;
+    return this.#visitedConfigurations.add(key).size > previousSize;
   }
 
   #numberOf(state: State): number {
-    const known = this.#numbers.get(state);
-    if (known !== undefined) return known;
+    const stateNumber = this.#numbers.get(state);
+    if (stateNumber !== undefined) return stateNumber;
     this.#numbers.set(state, this.#numbers.size);
     return this.#numbers.size - 1;
   }
 
   #takeBack({ operation, state, top }: LinearizedOperation): void {
     this.#state = state;
-    this.#top = top;
+    this.#orderedEnd = top;
     for (const point of [operation.end, operation.start]) if (point !== undefined) this.#putBack(point);
-    if (operation.end !== undefined) this.#open += 1;
+    if (operation.end !== undefined) this.#unorderedCount += 1;
   }
 
   #lift(point: Point): void {
@@ -238,10 +238,10 @@ class Search {
   }
 
   #noteBlocked(end: Point): void {
-    const order = this.#blocked === undefined ? 1 : comparePoints(end, this.#blocked);
-    if (order < 0) return;
-    if (order > 0) this.#heldThere.clear();
-    this.#blocked = end;
+    const comparison = this.#blockingEnd === undefined ? 1 : comparePoints(end, this.#blockingEnd);
+    if (comparison < 0) return;
+    if (comparison > 0) this.#heldThere.clear();
+    this.#blockingEnd = end;
     this.#heldThere.add(this.#state);
   }
 }
@@ -284,15 +284,15 @@ export function findLinearization(
 function byKey(operations: readonly HistoryOperation[]): ReadonlyMap<string, readonly HistoryOperation[]> {
   const keys = new Map<string, HistoryOperation[]>();
   for (const operation of operations) {
-    const known = keys.get(operation.id);
-    if (known === undefined) keys.set(operation.id, [operation]);
-    else known.push(operation);
+    const keyOperations = keys.get(operation.id);
+    if (keyOperations === undefined) keys.set(operation.id, [operation]);
+    else keyOperations.push(operation);
   }
   return keys;
 }
 
 /** The operations as far as they are known just before the time `end`. */
-function before(end: number, operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
+function operationsBefore(end: number, operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.flatMap((operation) => {
     if (operation.endedAt < end) return [operation];
     const isOpen = operation.kind !== "get" && operation.startedAt <= end;
@@ -307,31 +307,32 @@ function before(end: number, operations: readonly HistoryOperation[]): readonly 
 export function checkHistory(operations: readonly HistoryOperation[], options: HistoryOptions = {}): HistoryVerdict {
   const { initially, mayBegin = () => true, limit = DEFAULT_LIMIT, isOver = () => false } = options;
   /** Returns true if there is an order, and undefined if the search was given up. */
-  const search = (all: readonly HistoryOperation[], beginning: InitialValue, most = limit) => {
-    const one = new Search(dropUnobservedWrites(all), beginning, most, isOver);
-    const found = one.run();
-    return found === false ? one.unexplained() : found;
+  const search = (keyOperations: readonly HistoryOperation[], initialValue: InitialValue, maxSteps = limit) => {
+    const searcher = new Search(dropUnobservedWrites(keyOperations), initialValue, maxSteps, isOver);
+    const isLinearizable = searcher.run();
+    return isLinearizable === false ? searcher.unexplained() : isLinearizable;
   };
   /** Searches for a short time. If that decides nothing, it looks for an impossible answer, and searches up to that. */
-  const decideSoon = (all: readonly HistoryOperation[], beginning: InitialValue) => {
-    const found = search(all, beginning, Math.min(FIRST_PASS_LIMIT, limit));
-    const answer = found === undefined ? findImpossibleRead(all, beginning.initial, beginning.mayBegin) : undefined;
-    if (answer === undefined) return found;
-    const earlier = search(before(answer.endedAt, all), beginning);
-    return typeof earlier === "object" ? earlier : ({ linearizable: false, answer, held: [] } as const);
+  const decideSoon = (keyOperations: readonly HistoryOperation[], initialValue: InitialValue) => {
+    const result = search(keyOperations, initialValue, Math.min(FIRST_PASS_LIMIT, limit));
+    const answer =
+      result === undefined ? findImpossibleRead(keyOperations, initialValue.initial, initialValue.mayBegin) : undefined;
+    if (answer === undefined) return result;
+    const prefixResult = search(operationsBefore(answer.endedAt, keyOperations), initialValue);
+    return typeof prefixResult === "object" ? prefixResult : ({ linearizable: false, answer, held: [] } as const);
   };
   let first: NonLinearizableResult | undefined;
-  let open = [...byKey(operations)];
+  let undecidedKeys = [...byKey(operations)];
   for (const decide of [decideSoon, search]) {
-    open = open.filter(([key, all]) => {
-      const found = decide(all, { initial: initially?.(key), mayBegin: (value) => mayBegin(key, value) });
-      if (typeof found === "object" && !(first !== undefined && first.answer.endedAt <= found.answer.endedAt)) {
-        first = found;
+    undecidedKeys = undecidedKeys.filter(([key, keyOperations]) => {
+      const result = decide(keyOperations, { initial: initially?.(key), mayBegin: (value) => mayBegin(key, value) });
+      if (typeof result === "object" && !(first !== undefined && first.answer.endedAt <= result.answer.endedAt)) {
+        first = result;
       }
-      return found === undefined;
+      return result === undefined;
     });
     if (first !== undefined) return first;
   }
-  const [undecided] = open;
+  const [undecided] = undecidedKeys;
   return undecided === undefined ? { linearizable: true } : { linearizable: undefined, key: undecided[0] };
 }

@@ -48,12 +48,14 @@ interface HistoryProblem {
 /** The operation between two events; undefined if it failed, or is a read without an answer. `event` numbers `end`. */
 function operationOf(invoke: HistoryEvent, end?: HistoryEvent, event = 0): HistoryOperation | undefined {
   const { process, f: kind, id, time: startedAt } = invoke;
-  const known = end?.type === "ok";
-  if (end?.type === "fail" || (kind === "get" && !known)) return undefined;
-  const value = kind === "get" && known ? end.value : invoke.value;
-  const found = invoke.expected === undefined ? {} : { expected: invoke.expected };
-  const operation = { process, kind, id, value, ...found, startedAt };
-  return known ? { ...operation, endedAt: end.time, event } : { ...operation, endedAt: Number.POSITIVE_INFINITY };
+  const hasSucceeded = end?.type === "ok";
+  if (end?.type === "fail" || (kind === "get" && !hasSucceeded)) return undefined;
+  const value = kind === "get" && hasSucceeded ? end.value : invoke.value;
+  const expectedField = invoke.expected === undefined ? {} : { expected: invoke.expected };
+  const operation = { process, kind, id, value, ...expectedField, startedAt };
+  return hasSucceeded
+    ? { ...operation, endedAt: end.time, event }
+    : { ...operation, endedAt: Number.POSITIVE_INFINITY };
 }
 
 /**
@@ -62,23 +64,23 @@ function operationOf(invoke: HistoryEvent, end?: HistoryEvent, event = 0): Histo
  */
 export function pairHistoryEvents(events: readonly HistoryEvent[]): readonly HistoryOperation[] | HistoryProblem {
   const operations: (HistoryOperation | undefined)[] = [];
-  const open = new Map<string, HistoryEvent>();
+  const openInvocations = new Map<string, HistoryEvent>();
   for (const [position, event] of events.entries()) {
     const { process, type, f, id, time } = event;
-    const invoke = open.get(process);
-    const problem = (what: string) => ({ event: position, message: `process ${process} ${what}` });
+    const invoke = openInvocations.get(process);
+    const problem = (text: string) => ({ event: position, message: `process ${process} ${text}` });
     if (type === "invoke") {
       if (invoke !== undefined) return problem("invokes an operation before its previous operation has completed");
       if (f === "put" && event.value === null) return problem("invokes a put without a value");
-      open.set(process, event);
+      openInvocations.set(process, event);
       continue;
     }
     if (invoke === undefined) return problem("completes an operation that it never invoked");
     if (invoke.f !== f || invoke.id !== id) return problem(`invoked ${invoke.f} ${invoke.id} but completes ${f} ${id}`);
     if (time < invoke.time) return problem("completes an operation at an earlier time than it was invoked");
-    open.delete(process);
+    openInvocations.delete(process);
     operations.push(operationOf(invoke, event, position));
   }
-  for (const invoke of open.values()) operations.push(operationOf(invoke));
+  for (const invoke of openInvocations.values()) operations.push(operationOf(invoke));
   return operations.filter((operation) => operation !== undefined);
 }

@@ -32,23 +32,23 @@ export class SafetyChecks {
   }
 
   /** True if the replica's role, term, commit index and last applied entry are as in its last observation. */
-  showsTheSame(id: ReplicaId, incarnation: number, shown: CheckedState): boolean {
-    return this.trackers[slotOf(id)]?.showsTheSame(incarnation, shown) === true;
+  showsTheSame(id: ReplicaId, incarnation: number, observed: CheckedState): boolean {
+    return this.trackers[slotOf(id)]?.showsTheSame(incarnation, observed) === true;
   }
 
   /** True if {@link observe} would find nothing new. This takes only a few comparisons, and no observation. */
-  isUnchanged(id: ReplicaId, incarnation: number, shown: CheckedState, log: LogView): boolean {
-    return this.trackers[slotOf(id)]?.isUnchanged(incarnation, shown, log) === true;
+  isUnchanged(id: ReplicaId, incarnation: number, observed: CheckedState, log: LogView): boolean {
+    return this.trackers[slotOf(id)]?.isUnchanged(incarnation, observed, log) === true;
   }
 
-  observe(shown: Observation): void {
-    const { replicaId, incarnation, log } = shown;
-    if (this.isUnchanged(replicaId, incarnation, shown, log)) return;
+  observe(observed: Observation): void {
+    const { replicaId, incarnation, log } = observed;
+    if (this.isUnchanged(replicaId, incarnation, observed, log)) return;
     const tracker = this.trackers[slotOf(replicaId)] ?? new ChangeTracker();
     this.trackers[slotOf(replicaId)] = tracker;
-    const change = tracker.note(shown);
+    const change = tracker.note(observed);
     for (const checker of this.checkers) {
-      const violation = checker.observe(shown, change);
+      const violation = checker.observe(observed, change);
       if (violation !== undefined && !this.violations.has(checker.name)) this.violations.set(checker.name, violation);
     }
   }

@@ -33,7 +33,7 @@ interface OpenRead {
   readonly seen: Version | undefined;
 }
 
-function newer(a: Version | undefined, b: Version): Version {
+function newerVersion(a: Version | undefined, b: Version): Version {
   return a === undefined || compareVersions(b, a) > 0 ? b : a;
 }
 
@@ -44,36 +44,36 @@ export function sessionKey(client: ClientId, id: string): string {
 
 export class SessionChecker {
   private readonly newest = new Map<string, Version>();
-  private readonly own = new Map<string, Version>();
-  private readonly seen = new Map<string, Version>();
+  private readonly writtenVersions = new Map<string, Version>();
+  private readonly readVersions = new Map<string, Version>();
   /** Bounded by the clients' `maxInFlight`. */
-  private readonly open = new Map<RequestId, OpenRead>();
+  private readonly openReads = new Map<RequestId, OpenRead>();
 
   acknowledged(client: ClientId, id: string, version: Version): void {
-    this.newest.set(id, newer(this.newest.get(id), version));
-    const own = sessionKey(client, id);
-    this.own.set(own, newer(this.own.get(own), version));
+    this.newest.set(id, newerVersion(this.newest.get(id), version));
+    const key = sessionKey(client, id);
+    this.writtenVersions.set(key, newerVersion(this.writtenVersions.get(key), version));
   }
 
   /** Records that a client has started to read the item `id`. */
   asked(at: Micros, client: ClientId, requestId: RequestId, id: string): void {
-    const own = sessionKey(client, id);
-    this.open.set(requestId, {
+    const key = sessionKey(client, id);
+    this.openReads.set(requestId, {
       at,
       id,
       acknowledged: this.newest.get(id),
-      own: this.own.get(own),
-      seen: this.seen.get(own),
+      own: this.writtenVersions.get(key),
+      seen: this.readVersions.get(key),
     });
   }
 
   findOpenRead(requestId: RequestId): OpenRead | undefined {
-    return this.open.get(requestId);
+    return this.openReads.get(requestId);
   }
 
   /** Forgets a read that its client gave up. */
   ended(requestId: RequestId): void {
-    this.open.delete(requestId);
+    this.openReads.delete(requestId);
   }
 
   /** Checks an answer with the item's `version`, or with no item. The replica had applied its log up to `applied`. */
@@ -83,27 +83,31 @@ export class SessionChecker {
     version: Version | undefined,
     applied: Version,
   ): readonly SessionViolation[] {
-    const asked = this.open.get(requestId);
-    this.open.delete(requestId);
-    if (asked === undefined) return [];
+    const openRead = this.openReads.get(requestId);
+    this.openReads.delete(requestId);
+    if (openRead === undefined) return [];
     // An item is missing if it was deleted or its write has not arrived yet. Only the applied state tells which.
-    const shown = version ?? applied;
-    const { at: askedAt, id } = asked;
-    const breaks: SessionViolation[] = [];
-    const judge = (name: SessionViolation["name"], needed: Version | undefined, what: string) => {
-      if (needed === undefined || compareVersions(shown, needed) >= 0) return;
-      breaks.push({
+    const returnedVersion = version ?? applied;
+    const { at: askedAt, id } = openRead;
+    const violations: SessionViolation[] = [];
+    const checkGuarantee = (
+      name: SessionViolation["name"],
+      requiredVersion: Version | undefined,
+      description: string,
+    ) => {
+      if (requiredVersion === undefined || compareVersions(returnedVersion, requiredVersion) >= 0) return;
+      violations.push({
         name,
         askedAt,
-        missed: needed,
-        message: `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of entry ${shown.logIndex}, ${what} ${needed.logIndex}.`,
+        missed: requiredVersion,
+        message: `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of entry ${returnedVersion.logIndex}, ${description} ${requiredVersion.logIndex}.`,
       });
     };
-    judge("FreshReads", asked.acknowledged, "although the cluster had acknowledged entry");
-    judge("ReadYourWrites", asked.own, "although it had written the item in entry");
-    judge("MonotonicReads", asked.seen, "although it had already read the item as of entry");
-    const own = sessionKey(client, id);
-    this.seen.set(own, newer(this.seen.get(own), shown));
-    return breaks;
+    checkGuarantee("FreshReads", openRead.acknowledged, "although the cluster had acknowledged entry");
+    checkGuarantee("ReadYourWrites", openRead.own, "although it had written the item in entry");
+    checkGuarantee("MonotonicReads", openRead.seen, "although it had already read the item as of entry");
+    const key = sessionKey(client, id);
+    this.readVersions.set(key, newerVersion(this.readVersions.get(key), returnedVersion));
+    return violations;
   }
 }

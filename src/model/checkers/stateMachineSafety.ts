@@ -20,44 +20,44 @@ export class StateMachineSafety implements Checker {
   readonly sentence = "At every index all replicas apply the same entry.";
   private readonly applied = new Map<number, Applied>();
 
-  observe(shown: Observation, { before, firstNew }: ReplicaChange): Violation | undefined {
-    const { lastApplied, log, replicaId } = shown;
+  observe(observed: Observation, { before, firstNew }: ReplicaChange): Violation | undefined {
+    const { lastApplied, log, replicaId } = observed;
     // The entries applied in this event: those after the last applied one, and all that were replaced before it.
     const appliedBefore = before === undefined ? 0 : Math.min(before.lastApplied, firstNew - 1);
     const first = Math.max(appliedBefore + 1, log.snapshot.lastIncludedIndex, 1);
     if (first > lastApplied) return undefined;
-    let found: Violation | undefined;
+    let violation: Violation | undefined;
     const groups: (readonly Version[])[] = [];
     for (let index = first; index <= lastApplied; index += 1) {
       const term = observedTermAt(log, index);
       if (term === undefined) continue;
-      const own = { term, requestId: observedEntryAt(log, index)?.requestId ?? -1, by: replicaId };
-      const other = this.applied.get(index);
-      if (other === undefined) {
-        this.applied.set(index, own);
+      const appliedHere = { term, requestId: observedEntryAt(log, index)?.requestId ?? -1, by: replicaId };
+      const appliedEarlier = this.applied.get(index);
+      if (appliedEarlier === undefined) {
+        this.applied.set(index, appliedHere);
         this.applied.delete(index - REMEMBERED_INDEXES);
-      } else if (other.term !== term || isDifferent(other.requestId, own.requestId)) {
-        groups.push([other, own].map((entry) => ({ term: entry.term, logIndex: logIndex(index) })));
-        found ??= this.violation(shown, index, other, groups);
+      } else if (appliedEarlier.term !== term || isDifferent(appliedEarlier.requestId, appliedHere.requestId)) {
+        groups.push([appliedEarlier, appliedHere].map((entry) => ({ term: entry.term, logIndex: logIndex(index) })));
+        violation ??= this.violation(observed, index, appliedEarlier, groups);
       }
     }
-    return found;
+    return violation;
   }
 
   private violation(
-    shown: Observation,
+    observed: Observation,
     index: number,
-    other: Applied,
+    appliedEarlier: Applied,
     groups: readonly (readonly Version[])[],
   ): Violation {
     return {
       verdict: this.name,
-      at: shown.at,
-      replicas: [shown.replicaId, other.by],
-      term: shown.currentTerm,
+      at: observed.at,
+      replicas: [observed.replicaId, appliedEarlier.by],
+      term: observed.currentTerm,
       index: logIndex(index),
       groups,
-      what: `${nameOf(shown.replicaId)} and ${nameOf(other.by)} applied different entries at index ${index}.`,
+      what: `${nameOf(observed.replicaId)} and ${nameOf(appliedEarlier.by)} applied different entries at index ${index}.`,
     };
   }
 }

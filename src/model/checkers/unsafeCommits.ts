@@ -32,21 +32,21 @@ export class UnsafeCommits {
   private readonly seenSince = new Map<number, Micros>();
 
   /** Observes a replica after an event. `withdrawnBy` says why durability is not guaranteed, or is empty. */
-  observe(at: Micros, id: ReplicaId, shown: ObservedState, log: LogView, withdrawnBy: string): void {
-    const { role, commitIndex } = shown;
+  observe(at: Micros, id: ReplicaId, observed: ObservedState, log: LogView, withdrawnBy: string): void {
+    const { role, commitIndex } = observed;
     const slot = slotOf(id);
-    const because = withdrawnBy === "" ? this.reasonBehind(at, slot, shown.lateBy) : withdrawnBy;
+    const reason = withdrawnBy === "" ? this.reasonBehind(at, slot, observed.lateBy) : withdrawnBy;
     if (withdrawnBy !== "") {
       this.lastReason = withdrawnBy;
       this.isPromised = false;
     }
-    const before = this.commitIndexes[slot] ?? 0;
+    const previousCommitIndex = this.commitIndexes[slot] ?? 0;
     this.commitIndexes[slot] = commitIndex;
     // Only a leader decides what is committed.
-    if (because === "" || role !== "leader") return;
-    for (let index = before + 1; index <= commitIndex; index += 1) {
+    if (reason === "" || role !== "leader") return;
+    for (let index = previousCommitIndex + 1; index <= commitIndex; index += 1) {
       const term = observedTermAt(log, index);
-      if (term !== undefined) this.add(term, index, because);
+      if (term !== undefined) this.add(term, index, reason);
     }
   }
 
@@ -54,7 +54,7 @@ export class UnsafeCommits {
   private reasonBehind(at: Micros, slot: number, lateBy: Micros): string {
     if (!this.isPromised) {
       this.isPromised = true;
-      for (const known of this.commitIndexes.keys()) this.seenSince.set(known, NEVER);
+      for (const otherSlot of this.commitIndexes.keys()) this.seenSince.set(otherSlot, NEVER);
     }
     const since = this.seenSince.get(slot);
     if (since === undefined) return "";
@@ -71,15 +71,15 @@ export class UnsafeCommits {
     );
   }
 
-  private add(term: Term, index: number, because: string): void {
-    const open = this.spans.findLast(
-      (span) => span.term === term && span.because === because && span.first <= index && index <= span.last + 1,
+  private add(term: Term, index: number, reason: string): void {
+    const openSpan = this.spans.findLast(
+      (span) => span.term === term && span.because === reason && span.first <= index && index <= span.last + 1,
     );
-    if (open !== undefined) {
-      if (index > open.last) open.last = index;
+    if (openSpan !== undefined) {
+      if (index > openSpan.last) openSpan.last = index;
       return;
     }
-    this.spans.push({ term, first: index, last: index, because });
+    this.spans.push({ term, first: index, last: index, because: reason });
     if (this.spans.length > MAX_SPANS) this.spans.shift();
   }
 }

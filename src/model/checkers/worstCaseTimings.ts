@@ -16,8 +16,8 @@ interface WorstCaseTimings {
 
 /** The links between replicas, and to the controller. */
 export function replicaLinks({ quality, overrides }: NetworkConfig): readonly LinkQuality[] {
-  const own = overrides.filter(({ from, to }) => !isClient(from) && !isClient(to));
-  return [quality, ...own.map((override) => override.quality)];
+  const replicaOverrides = overrides.filter(({ from, to }) => !isClient(from) && !isClient(to));
+  return [quality, ...replicaOverrides.map((override) => override.quality)];
 }
 
 /** The longest latency of one way for this class of messages, without reordering. */

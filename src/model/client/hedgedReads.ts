@@ -17,9 +17,9 @@ import { type ClientOperation, type ClientRequest, MAX_HEDGE_BURST, READS_PER_HE
 import { type ClientStepContext, sendTo } from "./stepContext.ts";
 
 /** Returns the time at which to hedge a new operation, or {@link NEVER}. Each read adds to the hedging budget. */
-export function scheduleHedge({ state, at, config }: ClientStepContext, ask: ClientRequest): Micros {
+export function scheduleHedge({ state, at, config }: ClientStepContext, request: ClientRequest): Micros {
   const { askAgainAfter } = config.workload;
-  if (ask.kind === "write" || askAgainAfter === ZERO || !anyMayAnswer(config.cluster)) return NEVER;
+  if (request.kind === "write" || askAgainAfter === ZERO || !anyMayAnswer(config.cluster)) return NEVER;
   state.inHand.credit = Math.min(state.inHand.credit + 1, MAX_HEDGE_BURST * READS_PER_HEDGE);
   return after(at, askAgainAfter);
 }
@@ -35,18 +35,19 @@ export function hedgeRead(context: ClientStepContext, operation: ClientOperation
 /** The legacy behaviour, which saved runs rely on: a read goes to at most two replicas. */
 function hedgeOnce(context: ClientStepContext, operation: ClientOperation): void {
   const { known } = context.state;
-  const other = pickResponsiveReplica(known, nextReplica(known, operation.target), context.at);
-  if (operation.awaiting && other !== operation.target && spendBudget(context)) resend(context, operation, other);
+  const nextTarget = pickResponsiveReplica(known, nextReplica(known, operation.target), context.at);
+  if (operation.awaiting && nextTarget !== operation.target && spendBudget(context))
+    resend(context, operation, nextTarget);
 }
 
 /** After its first hedge a read may overdraw the budget, so that it does not stop halfway through dead replicas. */
 function hedgeToNextReplica(context: ClientStepContext, operation: ClientOperation): void {
   const { askAgainAfter } = context.config.workload;
-  const other = findUntriedReplica(context, operation);
-  if (other === undefined || askAgainAfter === ZERO) return;
+  const nextTarget = findUntriedReplica(context, operation);
+  if (nextTarget === undefined || askAgainAfter === ZERO) return;
   if (operation.awaiting && spendBudget(context, operation.unansweredBy !== undefined)) {
     operation.unansweredBy = [...(operation.unansweredBy ?? []), operation.target];
-    resend(context, operation, other);
+    resend(context, operation, nextTarget);
     operation.againAt = after(context.at, askAgainAfter);
   } else {
     // Try again when the read is twice as old: later reads refill the budget.
@@ -59,8 +60,8 @@ function findUntriedReplica(
   { state, at }: ClientStepContext,
   { target, unansweredBy = [] }: ClientOperation,
 ): ReplicaId | undefined {
-  const untried = knownVoters(state.known).filter((id) => !unansweredBy.includes(id));
-  const rotation = [...untried.filter((id) => id > target), ...untried.filter((id) => id < target)];
+  const untriedReplicas = knownVoters(state.known).filter((id) => !unansweredBy.includes(id));
+  const rotation = [...untriedReplicas.filter((id) => id > target), ...untriedReplicas.filter((id) => id < target)];
   return rotation.find((id) => !isAvoided(state.known, id, at) && !isDeclaredDown(state.known, id)) ?? rotation[0];
 }
 

@@ -33,10 +33,10 @@ export function usesLeaderProbes(context: ClientStepContext): boolean {
 }
 
 /** True for a write, or a read that only the leader answers, if the client finds the leader by asking. */
-export function needsLeaderDiscovery(context: ClientStepContext, ask: ClientRequest): boolean {
+export function needsLeaderDiscovery(context: ClientStepContext, request: ClientRequest): boolean {
   if (!usesLeaderProbes(context)) return false;
   const { readPolicy } = context.config.cluster;
-  return ask.kind === "write" || onlyLeaderAnswers(readPolicy);
+  return request.kind === "write" || onlyLeaderAnswers(readPolicy);
 }
 
 /**
@@ -53,9 +53,13 @@ function sendNow(context: ClientStepContext, operation: ClientOperation, target:
 }
 
 /** Every request starts with a message. Between two attempts to reconnect, it fails on the closed connection. */
-export function sendFirstAttempt(context: ClientStepContext, operation: ClientOperation, chosen?: ReplicaId): void {
-  const closed = findReconnectTime(context) === undefined ? undefined : context.state.reconnect?.lost;
-  sendNow(context, operation, chosen ?? closed ?? chooseTarget(context.state));
+export function sendFirstAttempt(
+  context: ClientStepContext,
+  operation: ClientOperation,
+  chosenReplica?: ReplicaId,
+): void {
+  const disconnectedReplica = findReconnectTime(context) === undefined ? undefined : context.state.reconnect?.lost;
+  sendNow(context, operation, chosenReplica ?? disconnectedReplica ?? chooseTarget(context.state));
 }
 
 export function sendToBelievedLeader(context: ClientStepContext, operation: ClientOperation): void {
@@ -75,21 +79,26 @@ function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperat
 }
 
 /**
- * Probes all replicas for the leader. If `refused` is true, `tried` is known not to lead, and new requests wait for a
- * reply. Otherwise they still go to `tried`.
+ * Probes all replicas for the leader. If `refused` is true, `triedReplica` is known not to lead, and new requests wait
+ * for a reply. Otherwise they still go to `triedReplica`.
  */
-function search(context: ClientStepContext, tried: ReplicaId, refused: boolean): void {
+function search(context: ClientStepContext, triedReplica: ReplicaId, refused: boolean): void {
   const { state, at } = context;
-  const before = state.search;
-  if (before !== undefined && before.tried === tried && at < before.repeatAt) {
-    before.refused ||= refused;
+  const previousSearch = state.search;
+  if (previousSearch !== undefined && previousSearch.tried === triedReplica && at < previousSearch.repeatAt) {
+    previousSearch.refused ||= refused;
     return;
   }
   const wait = findProbeDelay(context) ?? ZERO;
   const repeatAt = after(at, micros(PROBE_INTERVAL_FACTOR * wait));
-  state.search = { tried, repeatAt, quietUntil: ZERO, refused: refused || before?.refused === true };
+  state.search = {
+    tried: triedReplica,
+    repeatAt,
+    quietUntil: ZERO,
+    refused: refused || previousSearch?.refused === true,
+  };
   for (const to of knownVoters(state.known)) {
-    context.effects.push({ kind: "send", to, message: { kind: "leaderQuestion", tried } });
+    context.effects.push({ kind: "send", to, message: { kind: "leaderQuestion", tried: triedReplica } });
   }
 }
 
@@ -137,24 +146,24 @@ function getKnownLeader({ search, believedLeader }: ClientState): ReplicaId | un
   return search?.refused === true ? undefined : believedLeader;
 }
 
-/** Handles a refusal by the replica `by`, which may name a leader. Without a name, the request waits for one. */
+/** Handles a refusal by the replica `responder`, which may name a leader. Without a name, the request waits for one. */
 export function followRedirect(
   context: ClientStepContext,
   operation: ClientOperation,
-  by: ReplicaId,
-  named: ReplicaId | undefined,
+  responder: ReplicaId,
+  leaderHint: ReplicaId | undefined,
 ): void {
   const { state } = context;
-  const leader = named ?? getKnownLeader(state);
+  const leader = leaderHint ?? getKnownLeader(state);
   skipFailedAttempts(context);
   const isTried = state.search?.refused === true && state.search.tried === leader;
-  if (leader !== undefined && leader !== by && !isTried && operation.redirects % REDIRECT_LIMIT !== 0) {
+  if (leader !== undefined && leader !== responder && !isTried && operation.redirects % REDIRECT_LIMIT !== 0) {
     state.believedLeader = leader;
     sendToLeader(context, operation, leader);
     return;
   }
-  const tried = state.search?.refused === true ? state.search.tried : by;
-  search(context, named ?? tried, true);
+  const triedReplica = state.search?.refused === true ? state.search.tried : responder;
+  search(context, leaderHint ?? triedReplica, true);
   waitForLeader(context, operation);
 }
 

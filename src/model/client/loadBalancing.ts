@@ -10,9 +10,11 @@ import type { ClientStepContext } from "./stepContext.ts";
 /** Like a driver with a local data centre, a rotating client with regional quorums stays in its region while it can. */
 export function pickNextReplica({ state, at, config }: ClientStepContext, previous: ReplicaId): ReplicaId {
   const { known, home } = state;
-  const near = rotatesAllRequests(config.cluster) ? findQuorumRegion(config.cluster, home)?.replicas : undefined;
+  const regionReplicas = rotatesAllRequests(config.cluster)
+    ? findQuorumRegion(config.cluster, home)?.replicas
+    : undefined;
   let next = pickResponsiveReplica(known, nextReplica(known, previous), at);
-  for (let left = known.length; left > 0 && near?.includes(next) === false; left -= 1)
+  for (let triesLeft = known.length; triesLeft > 0 && regionReplicas?.includes(next) === false; triesLeft -= 1)
     next = pickResponsiveReplica(known, nextReplica(known, next), at);
   return next;
 }
@@ -29,12 +31,12 @@ function pickAtRandom({ state, at, config }: ClientStepContext): ReplicaId {
   return pickResponsiveReplica(state.known, voters[nextBelow(rng, voters.length)] ?? state.home, at);
 }
 
-export function chooseFirstTarget(context: ClientStepContext, ask: ClientRequest): ReplicaId {
+export function chooseFirstTarget(context: ClientStepContext, request: ClientRequest): ReplicaId {
   const { state, at, config } = context;
-  if (ask.to !== undefined) return ask.to;
+  if (request.to !== undefined) return request.to;
   if (rotatesAllRequests(config.cluster)) return rotate(context);
-  const atLeader = ask.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
-  if (atLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
+  const needsLeader = request.kind === "write" || onlyLeaderAnswers(config.cluster.readPolicy);
+  if (needsLeader) return pickResponsiveReplica(state.known, state.believedLeader, at);
   const { loadBalancing } = config.workload;
   if (loadBalancing === "roundRobin") return rotate(context);
   return loadBalancing === "random" ? pickAtRandom(context) : readTarget(state, at);

@@ -13,25 +13,25 @@ const MAX_PENDING_RETRIES = 10_000;
 
 /** Tokens are counted even without a budget, so that a budget that is set during an outage takes effect at once. */
 export function earnRetryTokens({ state, config }: ClientStepContext): void {
-  const earned = Math.round(MILLITOKENS_PER_TOKEN * (config.workload.retryBudget ?? 1));
-  state.spentMillitokens = Math.max(0, state.spentMillitokens - earned);
+  const earnedTokens = Math.round(MILLITOKENS_PER_TOKEN * (config.workload.retryBudget ?? 1));
+  state.spentMillitokens = Math.max(0, state.spentMillitokens - earnedTokens);
 }
 
 /** Schedules another attempt at a read that has timed out. Returns false if the limit or the budget forbids one. */
 export function scheduleRetry(
   { state, at, config }: ClientStepContext,
   { requestId, askedAt }: ClientOperation,
-  ask: Extract<ClientRequest, { kind: "read" }>,
+  request: Extract<ClientRequest, { kind: "read" }>,
 ): boolean {
   const { retries = 0, retryBackoff = ZERO, retryBudget } = config.workload;
-  const { question, timeouts = 0, firstAttempt = { requestId, at: askedAt } } = ask;
+  const { question, timeouts = 0, firstAttempt = { requestId, at: askedAt } } = request;
   state.spentMillitokens = Math.min(BUDGET_MILLITOKENS, state.spentMillitokens + MILLITOKENS_PER_TOKEN);
   const isThrottled = retryBudget !== undefined && state.spentMillitokens >= BUDGET_MILLITOKENS / 2;
   if (timeouts >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return false;
-  const due = after(at, micros(retryBackoff * (1 << timeouts)));
-  const position = state.pendingRetries.findLastIndex((other) => other.at <= due) + 1;
+  const dueAt = after(at, micros(retryBackoff * (1 << timeouts)));
+  const position = state.pendingRetries.findLastIndex((retry) => retry.at <= dueAt) + 1;
   state.pendingRetries.splice(position, 0, {
-    at: due,
+    at: dueAt,
     ask: { kind: "read", question, timeouts: timeouts + 1, firstAttempt },
   });
   return true;

@@ -30,32 +30,32 @@ export function createBackoffTable(replicaCount: number): ReplicaBackoff[] {
 }
 
 /** Extends the table for a replica that the client hears of for the first time. */
-export function ensureKnownReplica(known: ReplicaBackoff[], id: ReplicaId): void {
-  while (known.length < id) known.push({ until: ZERO, silences: 0, isVoter: false, isDown: false });
+export function ensureKnownReplica(backoffs: ReplicaBackoff[], id: ReplicaId): void {
+  while (backoffs.length < id) backoffs.push({ until: ZERO, silences: 0, isVoter: false, isDown: false });
 }
 
 /** Records the voters that an answer has named. */
-export function recordVoters(known: ReplicaBackoff[], voters: readonly ReplicaId[]): void {
-  for (const id of voters) ensureKnownReplica(known, id);
-  for (const [slot, replica] of known.entries()) replica.isVoter = voters.includes(replicaId(slot + 1));
+export function recordVoters(backoffs: ReplicaBackoff[], voters: readonly ReplicaId[]): void {
+  for (const id of voters) ensureKnownReplica(backoffs, id);
+  for (const [slot, replica] of backoffs.entries()) replica.isVoter = voters.includes(replicaId(slot + 1));
 }
 
-export function recordDownReplicas(known: readonly ReplicaBackoff[], down: readonly ReplicaId[]): void {
-  for (const [slot, replica] of known.entries()) replica.isDown = down.includes(replicaId(slot + 1));
+export function recordDownReplicas(backoffs: readonly ReplicaBackoff[], downReplicas: readonly ReplicaId[]): void {
+  for (const [slot, replica] of backoffs.entries()) replica.isDown = downReplicas.includes(replicaId(slot + 1));
 }
 
-export function isDeclaredDown(known: readonly ReplicaBackoff[], id: ReplicaId): boolean {
-  return known[slotOf(id)]?.isDown === true;
+export function isDeclaredDown(backoffs: readonly ReplicaBackoff[], id: ReplicaId): boolean {
+  return backoffs[slotOf(id)]?.isDown === true;
 }
 
 /** The replicas that the client believes to be voters. */
-export function knownVoters(known: readonly ReplicaBackoff[]): readonly ReplicaId[] {
-  return known.flatMap(({ isVoter }, slot) => (isVoter ? [replicaId(slot + 1)] : []));
+export function knownVoters(backoffs: readonly ReplicaBackoff[]): readonly ReplicaId[] {
+  return backoffs.flatMap(({ isVoter }, slot) => (isVoter ? [replicaId(slot + 1)] : []));
 }
 
 /** Records at `at` that a request sent at `askedAt` has timed out. A client that spreads its requests avoids nobody. */
 export function recordTimeout(
-  known: readonly ReplicaBackoff[],
+  backoffs: readonly ReplicaBackoff[],
   id: ReplicaId,
   askedAt: Micros,
   at: Micros,
@@ -63,7 +63,7 @@ export function recordTimeout(
 ): void {
   const { silence, loadBalancing = "nearest" } = config.workload;
   if (loadBalancing !== "nearest" || rotatesAllRequests(config.cluster)) return;
-  const replica = present(known[slotOf(id)], "a replica that was asked");
+  const replica = present(backoffs[slotOf(id)], "a replica that was asked");
   if (silence === "constant") {
     replica.until = after(at, INITIAL_BACKOFF);
     return;
@@ -75,45 +75,45 @@ export function recordTimeout(
 }
 
 /** Records that the machine of the replica `id` refuses requests at time `at`, as its process has ended. */
-export function recordRefusal(known: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
-  present(known[slotOf(id)], "a replica that was asked").until = after(at, BACKOFF_AFTER_REFUSAL);
+export function recordRefusal(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
+  present(backoffs[slotOf(id)], "a replica that was asked").until = after(at, BACKOFF_AFTER_REFUSAL);
 }
 
 /** Records an answer of the replica `id`. */
-export function recordAnswer(known: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
-  const replica = present(known[slotOf(id)], "a replica that answered");
+export function recordAnswer(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): void {
+  const replica = present(backoffs[slotOf(id)], "a replica that answered");
   replica.until = at;
   replica.silences = 0;
 }
 
 /** The voter with the next number; after the last comes the first. */
-export function nextReplica(known: readonly ReplicaBackoff[], id: ReplicaId): ReplicaId {
-  for (let step = 0; step < known.length; step += 1) {
-    const slot = (id + step) % known.length;
-    if (known[slot]?.isVoter === true) return replicaId(slot + 1);
+export function nextReplica(backoffs: readonly ReplicaBackoff[], id: ReplicaId): ReplicaId {
+  for (let step = 0; step < backoffs.length; step += 1) {
+    const slot = (id + step) % backoffs.length;
+    if (backoffs[slot]?.isVoter === true) return replicaId(slot + 1);
   }
   return id;
 }
 
 /** True while the client avoids the replica `id` because it was silent or refused a request. */
-export function isAvoided(known: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): boolean {
-  return (known[slotOf(id)]?.until ?? at) > at;
+export function isAvoided(backoffs: readonly ReplicaBackoff[], id: ReplicaId, at: Micros): boolean {
+  return (backoffs[slotOf(id)]?.until ?? at) > at;
 }
 
 /**
  * The replica `first`, or the next replica that the client does not avoid; `first` if the client avoids all. A replica
  * that was declared down is the last resort, because only a reply can tell the client that it is back.
  */
-export function pickResponsiveReplica(known: readonly ReplicaBackoff[], first: ReplicaId, at: Micros): ReplicaId {
-  const start = known[slotOf(first)]?.isVoter === true ? first : nextReplica(known, first);
+export function pickResponsiveReplica(backoffs: readonly ReplicaBackoff[], first: ReplicaId, at: Micros): ReplicaId {
+  const start = backoffs[slotOf(first)]?.isVoter === true ? first : nextReplica(backoffs, first);
   let candidate = start;
   let lastResort: ReplicaId | undefined;
-  for (const _ of known) {
-    if (!isAvoided(known, candidate, at)) {
-      if (!isDeclaredDown(known, candidate)) return candidate;
+  for (const _ of backoffs) {
+    if (!isAvoided(backoffs, candidate, at)) {
+      if (!isDeclaredDown(backoffs, candidate)) return candidate;
       lastResort ??= candidate;
     }
-    candidate = nextReplica(known, candidate);
+    candidate = nextReplica(backoffs, candidate);
   }
   return lastResort ?? start;
 }

@@ -82,8 +82,8 @@ export function closeOperation(
   outcome: OperationFrame["outcome"],
 ): void {
   const { state } = context;
-  state.open = state.open.filter((other) => other !== operation);
-  state.unknown = state.unknown.filter((other) => other !== operation);
+  state.open = state.open.filter((otherOperation) => otherOperation !== operation);
+  state.unknown = state.unknown.filter((otherOperation) => otherOperation !== operation);
   rememberDeadline(state, operation, context.at);
   recordLatestOperation(context, operation, outcome);
 }

@@ -24,8 +24,9 @@ export function skipFailedAttempts({ state: { reconnect }, at }: ClientStepConte
 }
 
 /** Starts the attempts to reconnect, unless they are under way. */
-export function loseConnection(context: ClientStepContext, lost: ReplicaId): void {
-  if (isSticky(context)) context.state.reconnect ??= { lost, at: context.at, delay: FIRST_RECONNECT_DELAY };
+export function loseConnection(context: ClientStepContext, disconnectedReplica: ReplicaId): void {
+  if (isSticky(context))
+    context.state.reconnect ??= { lost: disconnectedReplica, at: context.at, delay: FIRST_RECONNECT_DELAY };
 }
 
 /** The time of the next attempt to reconnect; undefined if the client can send now. */

@@ -37,13 +37,17 @@ function pairedDimensions(catalogue: readonly CatalogueItem[], values: Float32Ar
 /** The problem with a vector from outside the run, in one sentence; undefined if the run accepts the vector. */
 export function validateUserVector(run: RunDataset, values: Float32Array): string | undefined {
   const catalogue = catalogueIn(run);
-  const half = pairedDimensions(catalogue, values);
-  if (half === undefined) return validateVector(values, firstEmbedding(catalogue)?.values.length ?? values.length);
-  return validateVector(values.subarray(0, half), half) ?? validateVector(values.subarray(half), half);
+  const halfLength = pairedDimensions(catalogue, values);
+  if (halfLength === undefined)
+    return validateVector(values, firstEmbedding(catalogue)?.values.length ?? values.length);
+  return (
+    validateVector(values.subarray(0, halfLength), halfLength) ??
+    validateVector(values.subarray(halfLength), halfLength)
+  );
 }
 
-function isNearlyEqual(one: Float32Array, other: Float32Array): boolean {
-  return one.every((value, at) => Math.abs(value - (other[at] ?? 0)) < ROUNDING_TOLERANCE);
+function isNearlyEqual(a: Float32Array, b: Float32Array): boolean {
+  return a.every((value, index) => Math.abs(value - (b[index] ?? 0)) < ROUNDING_TOLERANCE);
 }
 
 /** The embedding of the dataset, by either embedding model, that has these values; undefined if no embedding has. */
@@ -51,8 +55,8 @@ function findMatchingEmbedding(catalogue: readonly CatalogueItem[], values: Floa
   for (const { drafts } of catalogue) {
     for (const { embedding } of drafts) {
       if (isNearlyEqual(values, embedding.values)) return embedding;
-      const other = embedWithModel(embedding, 2);
-      if (isNearlyEqual(values, other.values)) return other;
+      const secondModelEmbedding = embedWithModel(embedding, 2);
+      if (isNearlyEqual(values, secondModelEmbedding.values)) return secondModelEmbedding;
     }
   }
   return undefined;
@@ -61,14 +65,15 @@ function findMatchingEmbedding(catalogue: readonly CatalogueItem[], values: Floa
 /** The embedding of a vector from outside the run, for which {@link validateUserVector} has returned undefined. */
 export function embedUserVector(run: RunDataset, values: Float32Array): Embedding {
   const catalogue = catalogueIn(run);
-  const half = pairedDimensions(catalogue, values);
-  if (half !== undefined) {
-    const [first, second] = [values.slice(0, half), values.slice(half)].map((part) =>
+  const halfLength = pairedDimensions(catalogue, values);
+  if (halfLength !== undefined) {
+    const [first, second] = [values.slice(0, halfLength), values.slice(halfLength)].map((part) =>
       createEmbedding(unitVector(part)),
     );
     if (first !== undefined && second !== undefined) return pairEmbeddings(first, second);
   }
   const first = firstEmbedding(catalogue);
-  const known = first !== undefined && isPaired(first) ? findMatchingEmbedding(catalogue, values) : undefined;
-  return known ?? createEmbedding(unitVector(values));
+  const matchingEmbedding =
+    first !== undefined && isPaired(first) ? findMatchingEmbedding(catalogue, values) : undefined;
+  return matchingEmbedding ?? createEmbedding(unitVector(values));
 }

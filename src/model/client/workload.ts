@@ -77,7 +77,7 @@ const UPDATE_PERCENT = 60;
 function createPools(contents: readonly PoolContent[]): readonly ItemPool[] {
   let count = 0;
   return contents.map(({ items, initialCount }) => {
-    const positions = items.map((_, at) => count + at);
+    const positions = items.map((_, index) => count + index);
     count += items.length;
     return { present: positions.slice(0, initialCount), absent: positions.slice(initialCount) };
   });
@@ -86,12 +86,12 @@ function createPools(contents: readonly PoolContent[]): readonly ItemPool[] {
 /** The workload at the start of a run. */
 export function createWorkload(seed: number, config: WorkloadConfig, contents: readonly PoolContent[]): Workload {
   // Caches know a data set's catalogue by its identity, so a single one is not copied.
-  const catalogue = contents.map(({ items }) => items).reduce((all, items) => all.concat(items));
+  const catalogue = contents.map(({ items }) => items).reduce((merged, items) => merged.concat(items));
   const series = (kind: Kind, perSecond: number): Series => {
     const gaps = config.arrivals === "poisson" ? rngStream(seed, Stream.workload, KINDS.indexOf(kind) + 1) : undefined;
-    const made: Series = { kind, perSecond, since: ZERO, count: 0, dealt: 0, dueAt: NEVER, gaps };
-    restartSeries(made, perSecond, ZERO);
-    return made;
+    const newSeries: Series = { kind, perSecond, since: ZERO, count: 0, dealt: 0, dueAt: NEVER, gaps };
+    restartSeries(newSeries, perSecond, ZERO);
+    return newSeries;
   };
   return {
     rng: rngStream(seed, Stream.workload),
@@ -126,11 +126,19 @@ export function reembed(workload: Workload, clients: readonly ClientId[], perSec
   const { series } = workload;
   workload.secondModel = [...workload.secondModel, ...clients].sort((a, b) => a - b);
   workload.reembedding = { clients, left: listPresentItems(workload).toSorted((a, b) => b - a), written: 0 };
-  const rewriting: Series = { kind: "reembed", perSecond, since: at, count: -1, dealt: 0, dueAt: at, gaps: undefined };
-  advance(rewriting);
-  const before = series.findIndex(({ kind }) => kind === "reembed");
-  if (before === -1) series.push(rewriting);
-  else series[before] = rewriting;
+  const reembedSeries: Series = {
+    kind: "reembed",
+    perSecond,
+    since: at,
+    count: -1,
+    dealt: 0,
+    dueAt: at,
+    gaps: undefined,
+  };
+  advance(reembedSeries);
+  const previousIndex = series.findIndex(({ kind }) => kind === "reembed");
+  if (previousIndex === -1) series.push(reembedSeries);
+  else series[previousIndex] = reembedSeries;
 }
 
 /** Sets new rates from the time `at` on. Operations whose rate does not change continue as before. */
@@ -187,7 +195,7 @@ export function nextReadAt({ series }: Workload): Micros {
  */
 function rotationIndex({ series, pools }: Workload, { kind, dealt }: Series, { dealing }: WorkloadConfig): number {
   if (kind === "write" && pools.length > 1) return Math.floor(dealt / pools.length) + (dealt % pools.length);
-  return dealing === "each" ? dealt : series.reduce((sum, other) => sum + other.dealt, 0);
+  return dealing === "each" ? dealt : series.reduce((sum, otherSeries) => sum + otherSeries.dealt, 0);
 }
 
 /** Removes the next operation from the workload and returns it. */
@@ -197,20 +205,20 @@ export function takeNextOperation(workload: Workload, config: WorkloadConfig): S
   advance(series);
   if (series.kind === "reembed") return { at, ...nextReembedWrite(workload, series) };
   const client = clientId((rotationIndex(workload, series, config) % config.clients) + 1);
-  const ask = generateRequest(workload, series, config.k);
+  const request = generateRequest(workload, series, config.k);
   series.dealt += 1;
-  return { at, client, ask: modelUsedBy(workload, client) === 1 ? ask : withSecondModel(ask) };
+  return { at, client, ask: modelUsedBy(workload, client) === 1 ? request : withSecondModel(request) };
 }
 
-function withSecondModel(ask: ClientRequest): ClientRequest {
-  if (ask.kind === "write") {
-    const { operation } = ask;
-    if (operation.kind === "delete") return ask;
-    return { ...ask, operation: { ...operation, embedding: embedWithModel(operation.embedding, 2) } };
+function withSecondModel(request: ClientRequest): ClientRequest {
+  if (request.kind === "write") {
+    const { operation } = request;
+    if (operation.kind === "delete") return request;
+    return { ...request, operation: { ...operation, embedding: embedWithModel(operation.embedding, 2) } };
   }
-  const { question } = ask;
+  const { question } = request;
   return question.kind === "get"
-    ? ask
+    ? request
     : { kind: "read", question: { ...question, query: embedWithModel(question.query, 2) } };
 }
 
@@ -218,9 +226,11 @@ function withSecondModel(ask: ClientRequest): ClientRequest {
 function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledRequest, "client" | "ask"> {
   const { clients, left, written } = present(workload.reembedding, "items to embed again");
   const next = present(left.pop(), "an item to embed again");
-  const held = listPresentItems(workload);
+  const presentItems = listPresentItems(workload);
   // An item that was deleted meanwhile stays deleted: another one is written again instead.
-  const position = held.includes(next) ? next : present(held[next % held.length], "an item that is there");
+  const position = presentItems.includes(next)
+    ? next
+    : present(presentItems[next % presentItems.length], "an item that is there");
   const client = present(clients[written % clients.length], "a client that embeds again");
   if (left.length === 0) series.dueAt = NEVER;
   workload.reembedding = { clients, left, written: written + 1 };
@@ -230,10 +240,10 @@ function nextReembedWrite(workload: Workload, series: Series): Pick<ScheduledReq
 /** Removes a random element from `positions` and returns it. The last element takes its place. */
 function takeRandom(workload: Workload, positions: number[]): number {
   const slot = nextBelow(workload.rng, positions.length);
-  const chosen = present(positions[slot], "a position to take");
+  const position = present(positions[slot], "a position to take");
   const last = present(positions.pop(), "a last position");
   if (slot < positions.length) positions[slot] = last;
-  return chosen;
+  return position;
 }
 
 function itemAt(workload: Workload, position: number): CatalogueItem {
@@ -246,22 +256,22 @@ function createPut(workload: Workload, position: number): ClientRequest {
   return { kind: "write", operation: { kind: "put", id: item.id, ...draft } };
 }
 
-function generateWrite(workload: Workload, turn: number): ClientRequest {
+function generateWrite(workload: Workload, writeNumber: number): ClientRequest {
   const { rng, pools, draftOf } = workload;
-  const { present: held, absent } = present(pools[turn % pools.length], "a pool");
+  const { present: presentItems, absent } = present(pools[writeNumber % pools.length], "a pool");
   const choice = nextBelow(rng, 100);
-  const insert = choice >= UPDATE_PERCENT && choice % 2 === 0;
-  if ((insert && absent.length > 0) || held.length === 0) {
+  const isInsert = choice >= UPDATE_PERCENT && choice % 2 === 0;
+  if ((isInsert && absent.length > 0) || presentItems.length === 0) {
     const position = takeRandom(workload, absent);
-    held.push(position);
+    presentItems.push(position);
     return createPut(workload, position);
   }
-  if (choice >= UPDATE_PERCENT && held.length > 1) {
-    const position = takeRandom(workload, held);
+  if (choice >= UPDATE_PERCENT && presentItems.length > 1) {
+    const position = takeRandom(workload, presentItems);
     absent.push(position);
     return { kind: "write", operation: { kind: "delete", id: itemAt(workload, position).id } };
   }
-  const position = present(held[nextBelow(rng, held.length)], "an item to update");
+  const position = present(presentItems[nextBelow(rng, presentItems.length)], "an item to update");
   draftOf[position] = (draftOf[position] ?? 0) + 1;
   return createPut(workload, position);
 }

@@ -23,20 +23,20 @@ export interface AcknowledgedItems {
 const positions = new WeakMap<readonly CatalogueItem[], ReadonlyMap<string, number>>();
 
 function positionOf(catalogue: readonly CatalogueItem[], id: string): number | undefined {
-  let known = positions.get(catalogue);
-  if (known === undefined) {
-    known = new Map(catalogue.map((item, at) => [item.id, at]));
-    positions.set(catalogue, known);
+  let positionById = positions.get(catalogue);
+  if (positionById === undefined) {
+    positionById = new Map(catalogue.map((item, index) => [item.id, index]));
+    positions.set(catalogue, positionById);
   }
-  return known.get(id);
+  return positionById.get(id);
 }
 
 /** Records that a client has heard that its write is acknowledged. */
 export function recordAcknowledged(items: AcknowledgedItems, { id, kind }: WriteOperation, version: Version): void {
   const { written } = items;
   items.last = version;
-  const before = written.get(id);
-  if (before !== undefined && compareVersions(before.version, version) > 0) return;
+  const previous = written.get(id);
+  if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
   written.set(id, { version, isThere: kind === "put" });
 }
 

@@ -34,20 +34,20 @@ function isEndedBy({ fault }: ActiveFault, command: Fault): boolean {
   return command.kind === repair?.kind || alsoEndedBy.includes(command.kind);
 }
 
-/** True if `one` is a fault of the same kind on the same target as `fault`. */
-function isSameFault({ fault: one }: ActiveFault, fault: Fault): boolean {
-  return one.kind === fault.kind && targetOf(one) === targetOf(fault);
+/** True if `activeFault` is a fault of the same kind on the same target as `fault`. */
+function isSameFault({ fault: activeFault }: ActiveFault, fault: Fault): boolean {
+  return activeFault.kind === fault.kind && targetOf(activeFault) === targetOf(fault);
 }
 
 /** Records a command that was executed. Without a number it replaces all faults of its kind on its target. */
 export function recordFault(state: Pick<FaultState, "lasting">, fault: Command, number: number | undefined): void {
   if (!hasTarget(fault)) return;
-  const others = state.lasting.filter(
-    (one) => !isEndedBy(one, fault) && !(number === undefined && isSameFault(one, fault)),
+  const otherFaults = state.lasting.filter(
+    (active) => !isEndedBy(active, fault) && !(number === undefined && isSameFault(active, fault)),
   );
   // The network tracks its own disconnections.
   const isTracked = FAULTS[fault.kind].repair !== undefined && !hasEffect(fault, "disconnect");
-  state.lasting = isTracked ? [...others, { fault, number }] : others;
+  state.lasting = isTracked ? [...otherFaults, { fault, number }] : otherFaults;
 }
 
 /** Records a fault that extends an existing fault, such as a crash of a replica that is already down. */
@@ -57,8 +57,8 @@ export function recordRedundantFault(
   number: number | undefined,
 ): void {
   if (!hasTarget(fault)) return;
-  const has = state.lasting.some((one) => isSameFault(one, fault));
-  if (has && number !== undefined) state.lasting = [...state.lasting, { fault, number }];
+  const isActive = state.lasting.some((active) => isSameFault(active, fault));
+  if (isActive && number !== undefined) state.lasting = [...state.lasting, { fault, number }];
 }
 
 /** Records a crash in place of a rolling restart's planned stop, so that the replica starts when the crash ends. */
@@ -67,36 +67,40 @@ export function replacePlannedStop(
   crash: ReplicaCommand,
   number: number | undefined,
 ): void {
-  state.lasting = [...state.lasting.filter((one) => !isSameFault(one, crash)), { fault: crash, number }];
+  state.lasting = [...state.lasting.filter((active) => !isSameFault(active, crash)), { fault: crash, number }];
 }
 
 const ALREADY_ENDED: ResolvedCommand = {
   problem: problem("ends", "That fault has already ended, or never began."),
 };
 
-function aimAtTarget(asked: Fault | ReplicaSelectorCommand, fault: Fault): ResolvedCommand {
-  if (asked.kind !== "aimed" && !("replicaId" in asked)) return { command: asked };
+function aimAtTarget(requested: Fault | ReplicaSelectorCommand, fault: Fault): ResolvedCommand {
+  if (requested.kind !== "aimed" && !("replicaId" in requested)) return { command: requested };
   if (!("replicaId" in fault)) return ALREADY_ENDED;
-  return { command: { ...(asked.kind === "aimed" ? asked.verb : asked), replicaId: fault.replicaId } };
+  return { command: { ...(requested.kind === "aimed" ? requested.verb : requested), replicaId: fault.replicaId } };
 }
 
 /**
- * Finds the command that ends the fault or partition `number` now. `asked` is the same command without a resolved
+ * Finds the command that ends the fault or partition `number` now. `requested` is the same command without a resolved
  * target.
  */
-export function resolveFaultEnd(state: FaultState, number: number, asked: Command | SelectorCommand): ResolvedCommand {
-  if (asked.kind === "heal" || asked.kind === "restore") {
-    return hasDisconnection(state.network, number) ? { command: asked } : ALREADY_ENDED;
+export function resolveFaultEnd(
+  state: FaultState,
+  number: number,
+  requested: Command | SelectorCommand,
+): ResolvedCommand {
+  if (requested.kind === "heal" || requested.kind === "restore") {
+    return hasDisconnection(state.network, number) ? { command: requested } : ALREADY_ENDED;
   }
-  const place = state.lasting.findIndex((one) => one.number === number);
-  const ended = state.lasting[place];
-  if (ended === undefined || !(asked.kind === "aimed" || hasTarget(asked))) return ALREADY_ENDED;
-  state.lasting = state.lasting.toSpliced(place, 1);
-  const { kind } = ended.fault;
-  const left = state.lasting.findLastIndex((one) => isSameFault(one, ended.fault));
-  const other = state.lasting[left];
-  if (other === undefined) return aimAtTarget(asked, ended.fault);
+  const index = state.lasting.findIndex((active) => active.number === number);
+  const endedFault = state.lasting[index];
+  if (endedFault === undefined || !(requested.kind === "aimed" || hasTarget(requested))) return ALREADY_ENDED;
+  state.lasting = state.lasting.toSpliced(index, 1);
+  const { kind } = endedFault.fault;
+  const remainingIndex = state.lasting.findLastIndex((active) => isSameFault(active, endedFault.fault));
+  const remainingFault = state.lasting[remainingIndex];
+  if (remainingFault === undefined) return aimAtTarget(requested, endedFault.fault);
   const hasValues = FAULTS[kind].repair?.kind === kind;
-  if (hasValues && left < place) return { command: other.fault };
+  if (hasValues && remainingIndex < index) return { command: remainingFault.fault };
   return { problem: problem("ends", "Another fault of the same kind is still active there.") };
 }

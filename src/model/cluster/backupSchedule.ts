@@ -12,7 +12,7 @@ export function findBackupSchedule({ gameDay: { repairs } }: World): TakeBackupC
 export function scheduleNextBackup(state: World, command: TakeBackupCommand): void {
   if (command.interval === undefined || explainUnsupportedCommand(state.config, command) !== undefined) return;
   const { repairs } = state.gameDay;
-  const earlier = repairs.findIndex((scheduled) => scheduled.command.kind === "backup");
-  if (earlier >= 0) repairs.splice(earlier, 1);
+  const scheduledIndex = repairs.findIndex((scheduled) => scheduled.command.kind === "backup");
+  if (scheduledIndex >= 0) repairs.splice(scheduledIndex, 1);
   scheduleCommand(state, command.interval, { command, by: "time" });
 }

@@ -43,7 +43,7 @@ export function validateBackup(state: World): Problem {
   const leader = liveLeader(state);
   const isCurrent = ({ disk, status }: Member): boolean =>
     state.counters.writesAcknowledged === 0 ||
-    state.members.every((other) => logEnd(other.disk).term <= (termAt(disk, status.commitIndex) ?? 0));
+    state.members.every((member) => logEnd(member.disk).term <= (termAt(disk, status.commitIndex) ?? 0));
   const hasSource = leader !== undefined && isCurrent(leader);
   return (
     validateMembers(state) ??
@@ -51,10 +51,10 @@ export function validateBackup(state: World): Problem {
   );
 }
 
-export function takeBackup(state: World, keep: number): void {
+export function takeBackup(state: World, keepCount: number): void {
   const snapshot = foldLog(committedLogOf(present(liveLeader(state), "a leader to back up")));
   state.backups ??= { kept: [], taken: 0, restores: 0 };
-  state.backups.kept = [...state.backups.kept, { at: state.now, snapshot }].slice(-keep);
+  state.backups.kept = [...state.backups.kept, { at: state.now, snapshot }].slice(-keepCount);
   state.backups.taken += 1;
 }
 
@@ -66,7 +66,7 @@ export function findBackup({ backups }: World, to: Micros = NEVER): Backup | und
 export function findCommittedLog({ members }: World): Log {
   return members
     .map(committedLogOf)
-    .reduce((best, log) => (compareVersions(logEnd(log), logEnd(best)) > 0 ? log : best));
+    .reduce((newest, log) => (compareVersions(logEnd(log), logEnd(newest)) > 0 ? log : newest));
 }
 
 /** The entries of `log` that follow the backup; undefined if the log does not reach back to the backup. */
@@ -76,8 +76,8 @@ export function listEntriesAfter({ snapshot }: Backup, log: Log): readonly Entry
 }
 
 export function validateRestore(state: World, { to, replayLog, only }: RestoreCommand): Problem {
-  const wrong = validateMembers(state) ?? (only === undefined ? undefined : checkAddress(state, "only", only));
-  if (wrong !== undefined) return wrong;
+  const invalidity = validateMembers(state) ?? (only === undefined ? undefined : checkAddress(state, "only", only));
+  if (invalidity !== undefined) return invalidity;
   if (state.backups === undefined) return problem("to", "No backup has been taken yet.");
   const backup = findBackup(state, to);
   if (backup === undefined) return problem("to", "No backup is old enough. Choose a later time, or keep more backups.");

@@ -29,9 +29,9 @@ function listProducts({ workload: { catalogue }, writes, items }: World, categor
 export function validateBulkDelete(state: World, category: string): Problem {
   if (listProducts(state, category).length > 0) return undefined;
   const payloads = state.workload.catalogue.map(({ drafts }) => drafts[0]?.payload);
-  const known = new Set(payloads.flatMap((payload) => (payload?.kind === "product" ? payload.category : [])));
-  if (known.size === 0) return problem("category", 'Only the data set "products" has categories.');
-  const hint = known.has(category) ? "" : ` Choose one of: ${[...known].join(", ")}.`;
+  const categories = new Set(payloads.flatMap((payload) => (payload?.kind === "product" ? payload.category : [])));
+  if (categories.size === 0) return problem("category", 'Only the data set "products" has categories.');
+  const hint = categories.has(category) ? "" : ` Choose one of: ${[...categories].join(", ")}.`;
   return problem("category", `The category "${category}" has no products.${hint}`);
 }
 

@@ -15,8 +15,10 @@ interface ClusterTypeHooks {
   readonly firstDisk: (snapshot: Snapshot, cluster: ClusterConfig) => Disk;
   /** The replica that leads from virtual time 0 on; undefined if there is no such replica. */
   readonly firstLeader: (cluster: ClusterConfig) => ReplicaId | undefined;
-  /** The replica that a command for "the leader" targets now. `was` is its target when the user issued it. */
-  readonly hitAsLeader: (world: World, was: ReplicaId | undefined) => ReplicaId | undefined;
+  /**
+   * The replica that a command for "the leader" targets now. `previousLeader` is its target when the user issued it.
+   */
+  readonly hitAsLeader: (world: World, previousLeader: ReplicaId | undefined) => ReplicaId | undefined;
 }
 
 const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
@@ -32,7 +34,7 @@ const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
     }),
     firstLeader: () => undefined,
     // If the command does not say which replica it hit, it hits the replica that took the last acknowledged write.
-    hitAsLeader: ({ items }, was) => was ?? items.last?.stamp?.coordinator,
+    hitAsLeader: ({ items }, previousLeader) => previousLeader ?? items.last?.stamp?.coordinator,
   },
 };
 

@@ -23,31 +23,31 @@ import { validateCommand } from "./validateCommand.ts";
 import type { ResolvedCommand } from "./valueChecks.ts";
 import { type InFlightMessage, liveLeader, type QueuedInput, type World } from "./world.ts";
 
-/** The command for the replica or message that `aimed` finds at this instant, or the reason why it finds nothing. */
-export function resolveTarget(state: World, aimed: Exclude<SelectorCommand, SkippedScriptStep>): ResolvedCommand {
-  return aimed.kind === "aimed" ? findReplica(state, aimed) : findMessage(state, aimed);
+/** The command for the replica or message that `command` finds at this instant, or the reason why it finds nothing. */
+export function resolveTarget(state: World, command: Exclude<SelectorCommand, SkippedScriptStep>): ResolvedCommand {
+  return command.kind === "aimed" ? findReplica(state, command) : findMessage(state, command);
 }
 
 /** The reason why the user's command is impossible at this instant; undefined if it is possible. Changes nothing. */
-export function validateUserCommand(state: World, asked: UserCommand): CommandProblem | undefined {
-  if (asked.kind !== "nextMessage") return validateCommand(state, asked);
-  const found = findMessage(state, asked);
-  return "problem" in found ? found.problem : validateCommand(state, found.command);
+export function validateUserCommand(state: World, requested: UserCommand): CommandProblem | undefined {
+  if (requested.kind !== "nextMessage") return validateCommand(state, requested);
+  const resolved = findMessage(state, requested);
+  return "problem" in resolved ? resolved.problem : validateCommand(state, resolved.command);
 }
 
 /** Gives out the labels that no command in a list has yet, the smallest first. */
 export class LabelAllocator {
-  readonly #taken: ReadonlySet<number>;
+  readonly #usedNumbers: ReadonlySet<number>;
   #last = 0;
 
   constructor(commands: readonly TimedCommand[]) {
-    this.#taken = new Set(commands.flatMap(({ command }) => (command.kind === "aimed" ? [command.label] : [])));
+    this.#usedNumbers = new Set(commands.flatMap(({ command }) => (command.kind === "aimed" ? [command.label] : [])));
   }
 
   /** The next free label; undefined if all labels are taken. */
   take(): number | undefined {
     do this.#last += 1;
-    while (this.#taken.has(this.#last));
+    while (this.#usedNumbers.has(this.#last));
     return this.#last <= LAST_LABEL ? this.#last : undefined;
   }
 }
@@ -66,25 +66,30 @@ function findLeaderLabel({ commands, aims }: World, replicaId: ReplicaId): numbe
 /**
  * Converts a user's command to its recorded form, just before it takes effect. A command to the current leader targets
  * "the leader". A command to a replica that was targeted as leader earlier targets "the same" replica. Other runs with
- * these inputs thus apply it to their own leader. The labels of the later commands in `coming` are reserved.
+ * these inputs thus apply it to their own leader. The labels of the later commands in `upcomingCommands` are reserved.
  */
 export function toRecordedCommand(
   state: World,
   command: UserCommand,
-  coming: readonly TimedCommand[] = [],
+  upcomingCommands: readonly TimedCommand[] = [],
 ): Command | SelectorCommand {
   if (!("replicaId" in command)) return command;
-  const { replicaId, ...verb } = command;
-  const aim = selectReplica(state, "leader", 0) === replicaId ? "leader" : "same";
+  const { replicaId, ...action } = command;
+  const selector = selectReplica(state, "leader", 0) === replicaId ? "leader" : "same";
   const label =
-    aim === "leader" ? new LabelAllocator([...state.commands, ...coming]).take() : findLeaderLabel(state, replicaId);
+    selector === "leader"
+      ? new LabelAllocator([...state.commands, ...upcomingCommands]).take()
+      : findLeaderLabel(state, replicaId);
   if (label === undefined) return command;
-  assert(selectReplica(state, aim, label) === replicaId, `the ${aim} of ${label} is not ${nameOf(replicaId)}`);
-  return { kind: "aimed", aim, label, verb, was: replicaId };
+  assert(
+    selectReplica(state, selector, label) === replicaId,
+    `the ${selector} of ${label} is not ${nameOf(replicaId)}`,
+  );
+  return { kind: "aimed", aim: selector, label, verb: action, was: replicaId };
 }
 
-function findReplica(state: World, aimed: ReplicaSelectorCommand): ResolvedCommand {
-  const { aim, label, verb, was } = aimed;
+function findReplica(state: World, command: ReplicaSelectorCommand): ResolvedCommand {
+  const { aim, label, verb, was } = command;
   const { hitAsLeader } = getClusterTypeHooks(state.config.cluster);
   const id = aim === "leader" ? hitAsLeader(state, was) : selectReplica(state, aim, label, verb);
   if (id === undefined) {
@@ -103,26 +108,28 @@ const NO_TARGET_MESSAGES: Readonly<Record<TargetSelector, string>> = {
 
 function selectReplica(
   state: World,
-  aim: TargetSelector,
+  selector: TargetSelector,
   label: number,
-  verb?: UntargetedCommand,
+  action?: UntargetedCommand,
 ): ReplicaId | undefined {
-  switch (aim) {
+  switch (selector) {
     case "leader":
       return liveLeader(state)?.id;
     case "random": {
-      if (verb === undefined) return undefined;
-      const open = state.members.filter(({ id }) => validateCommand(state, { ...verb, replicaId: id }) === undefined);
-      if (open.length === 0) return undefined;
-      return present(open[nextBelow(state.aims.rng, open.length)], "a replica to draw").id;
+      if (action === undefined) return undefined;
+      const validTargets = state.members.filter(
+        ({ id }) => validateCommand(state, { ...action, replicaId: id }) === undefined,
+      );
+      if (validTargets.length === 0) return undefined;
+      return present(validTargets[nextBelow(state.aims.rng, validTargets.length)], "a replica to draw").id;
     }
     case "same":
       return state.aims.found.get(label);
   }
 }
 
-function findMessage(state: World, aimed: Extract<SelectorCommand, { kind: "nextMessage" }>): ResolvedCommand {
-  const { from, to, of, action } = aimed;
+function findMessage(state: World, command: Extract<SelectorCommand, { kind: "nextMessage" }>): ResolvedCommand {
+  const { from, to, of, action } = command;
   const isIt = (queued: QueuedInput): queued is InFlightMessage =>
     queued.kind === "message" &&
     queued.from === from &&
@@ -133,6 +140,6 @@ function findMessage(state: World, aimed: Extract<SelectorCommand, { kind: "next
     if (isIt(queued) && (next === undefined || comesBefore(queued, next))) next = queued;
   }
   if (next !== undefined) return { command: { kind: "message", flight: next.id, action } };
-  const what = of === undefined ? "No message" : `No ${of}`;
-  return { problem: { field: "flight", message: `${what} is in flight from ${nameOf(from)} to ${nameOf(to)}.` } };
+  const subject = of === undefined ? "No message" : `No ${of}`;
+  return { problem: { field: "flight", message: `${subject} is in flight from ${nameOf(from)} to ${nameOf(to)}.` } };
 }

@@ -71,8 +71,8 @@ function withOverride(
   to: Address,
   quality: LinkQuality | undefined,
 ): NetworkConfig {
-  const others = network.overrides.filter((override) => override.from !== from || override.to !== to);
-  return { ...network, overrides: quality === undefined ? others : [...others, { from, to, quality }] };
+  const otherOverrides = network.overrides.filter((override) => override.from !== from || override.to !== to);
+  return { ...network, overrides: quality === undefined ? otherOverrides : [...otherOverrides, { from, to, quality }] };
 }
 
 /**
@@ -81,8 +81,8 @@ function withOverride(
  */
 export function configAfterCommand(config: RunConfig, command: Command | SelectorCommand, voters?: number): RunConfig {
   if (command.kind === "leftOut") {
-    const rest = withoutUserSetParts(command.step, config, command.parts);
-    return rest === undefined ? config : configAfterCommand(config, rest, voters);
+    const remainingSetting = withoutUserSetParts(command.step, config, command.parts);
+    return remainingSetting === undefined ? config : configAfterCommand(config, remainingSetting, voters);
   }
   if (!isSetting(command)) return config;
   switch (command.kind) {

@@ -23,9 +23,14 @@ export function isReallyInSync({ assignment, contacts }: ControllerState, member
 /** The rules are often told only who stores writes, so a member beside a replica that rejects them counts as given. */
 function readMajority(members: readonly Member[], majority: ControllerFacts["majority"]): ControllerFacts["majority"] {
   if (majority === undefined) return undefined;
-  const rejecting = members.filter(({ alive, conditions }) => alive && !conditions.paused && conditions.refusesWrites);
-  const among = majority.among.filter((id) => !rejecting.some((member) => member.id === id));
-  return { among, needed: Math.max(0, majority.needed - (majority.among.length - among.length)) };
+  const rejectingMembers = members.filter(
+    ({ alive, conditions }) => alive && !conditions.paused && conditions.refusesWrites,
+  );
+  const voterReplicas = majority.among.filter((id) => !rejectingMembers.some((member) => member.id === id));
+  return {
+    among: voterReplicas,
+    needed: Math.max(0, majority.needed - (majority.among.length - voterReplicas.length)),
+  };
 }
 
 /** The input for the quorum rules; undefined in a cluster without a controller. */

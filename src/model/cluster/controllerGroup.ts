@@ -121,13 +121,13 @@ export function listNeighbours({ config }: Machines, address: Address): readonly
 export function reachesMember(machines: Machines, from: Address, to: Address): boolean {
   const { divisions, linkCuts } = machines.network;
   const isSplit = divisions.some(({ groups }) => {
-    const sideOf = (one: Address): number =>
-      groupOf(groups, isReplica(one) || groupOf(groups, one) >= 0 ? one : CONTROLLER);
+    const sideOf = (address: Address): number =>
+      groupOf(groups, isReplica(address) || groupOf(groups, address) >= 0 ? address : CONTROLLER);
     return sideOf(from) !== sideOf(to);
   });
   if (isSplit || linkCuts.length === 0) return !isSplit;
-  const links = listNeighbours(machines, from).flatMap((one) =>
-    listNeighbours(machines, to).map((other) => linkKey(one, other)),
+  const links = listNeighbours(machines, from).flatMap((address) =>
+    listNeighbours(machines, to).map((otherAddress) => linkKey(address, otherAddress)),
   );
   return links.some((link) => !linkCuts.some(({ key }) => key === link));
 }
@@ -137,26 +137,31 @@ function readOwnStatus({ faults }: ControllerGroup, machines: Machines, address:
 }
 
 function readStatus(group: ControllerGroup, machines: Machines, address: Address): MemberView["status"] {
-  const own = [group.faults.get(CONTROLLER), readOwnStatus(group, machines, address)];
-  if (own.includes("down")) return "down";
-  if (own.includes("paused")) return "paused";
+  const ownStatuses = [group.faults.get(CONTROLLER), readOwnStatus(group, machines, address)];
+  if (ownStatuses.includes("down")) return "down";
+  if (ownStatuses.includes("paused")) return "paused";
   return group.wiped.includes(address) ? "wiped" : "up";
 }
 
-export function areConnected(machines: Machines, one: Address, other: Address): boolean {
-  return reachesMember(machines, one, other) && reachesMember(machines, other, one);
+export function areConnected(machines: Machines, address: Address, otherAddress: Address): boolean {
+  return reachesMember(machines, address, otherAddress) && reachesMember(machines, otherAddress, address);
 }
 
 /** The members that run and have two-way links to a majority, counting themselves, or else the survivor. */
 function listCandidates(group: ControllerGroup, machines: Machines): readonly Address[] {
-  const voting = group.members.map(({ address }) => address).filter((one) => readStatus(group, machines, one) === "up");
-  const needed = countVotesToElect(group.members.length);
-  const able = voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
-  if (able.length > 0 || countNeededMembers(group.config, group.members.length) === needed) return able;
+  const upAddresses = group.members
+    .map(({ address }) => address)
+    .filter((address) => readStatus(group, machines, address) === "up");
+  const votesNeeded = countVotesToElect(group.members.length);
+  const electable = upAddresses.filter(
+    (address) =>
+      upAddresses.filter((otherAddress) => areConnected(machines, address, otherAddress)).length >= votesNeeded,
+  );
+  if (electable.length > 0 || countNeededMembers(group.config, group.members.length) === votesNeeded) return electable;
   // It is a client's failed write that makes a real node give up its peer.
-  const countClients = (one: Address): number =>
-    clientIds(machines.config.workload.clients).filter((client) => reachesMember(machines, client, one)).length;
-  return voting.toSorted((a, b) => countClients(b) - countClients(a) || b - a).slice(0, 1);
+  const countClients = (address: Address): number =>
+    clientIds(machines.config.workload.clients).filter((client) => reachesMember(machines, client, address)).length;
+  return upAddresses.toSorted((a, b) => countClients(b) - countClients(a) || b - a).slice(0, 1);
 }
 
 function openVacancy(group: ControllerGroup, now: Micros): Vacancy {
@@ -182,7 +187,7 @@ export function recordMemberFault(
   group: ControllerGroup,
   command: Command,
   now: Micros,
-  by: CommandSource | undefined,
+  source: CommandSource | undefined,
 ): void {
   const target = "member" in command && command.member !== undefined ? controllerMemberId(command.member) : CONTROLLER;
   const status = isControllerCommand(command) ? FAULTS[command.kind].to : undefined;
@@ -193,7 +198,7 @@ export function recordMemberFault(
   switch (command.kind) {
     case "crash":
       if (command.replicaId !== group.leader) break;
-      if (by === "order" && command.silent === false) stopAsPlanned(group, now);
+      if (source === "order" && command.silent === false) stopAsPlanned(group, now);
       else endProcess(group, now, command.silent === false);
       break;
     case "wipe":
@@ -216,24 +221,30 @@ export function recordMemberFault(
 
 /**
  * Members join and leave with their machines, which takes a working controller. A listed member moves to a machine of
- * its own instead, where it stays down if it was down. `before` is the view from the last review.
+ * its own instead, where it stays down if it was down. `previousView` is the view from the last review.
  */
-function followMachines(group: ControllerGroup, machines: Machines, before: ControllerGroupView | undefined): void {
+function followMachines(
+  group: ControllerGroup,
+  machines: Machines,
+  previousView: ControllerGroupView | undefined,
+): void {
   const { config } = group;
   // A leaderless cluster removes machines without a leader, and a vote that can never return must not count.
   if ((group.vacancy !== undefined && config.runs === "controller") || deepEqual(group.machines, machines.ids)) return;
   // A limited number of votes stays with the machines that have them.
-  const kept = machines.ids.filter((id) => config.voters && group.members.some(({ address }) => address === id));
-  const ids = [...new Set([...kept, ...machines.ids])];
-  const members = listControllerMembers(machines.config, ids, config.oddMembers ? group.leader : kept[0]);
+  const voterMachines = machines.ids.filter(
+    (id) => config.voters && group.members.some(({ address }) => address === id),
+  );
+  const ids = [...new Set([...voterMachines, ...machines.ids])];
+  const members = listControllerMembers(machines.config, ids, config.oddMembers ? group.leader : voterMachines[0]);
   const hasShrunk = group.machines.some((id) => !machines.ids.includes(id));
   // A newcomer that is down or cut off must not cost the leading member its majority.
   if (!hasShrunk && group.vacancy !== undefined) return;
   if (!hasShrunk && !listCandidates({ ...group, members }, machines).includes(group.leader)) return;
-  for (const [at, site] of (typeof config.members === "object" ? config.members : []).entries()) {
-    const old = before?.members.find(({ address }) => "machine" in site && address === site.machine);
-    if (old?.ownStatus === "down" && !members.some(({ address }) => address === old.address))
-      group.faults.set(controllerMemberId(at + 1), "down");
+  for (const [index, site] of (typeof config.members === "object" ? config.members : []).entries()) {
+    const previousMember = previousView?.members.find(({ address }) => "machine" in site && address === site.machine);
+    if (previousMember?.ownStatus === "down" && !members.some(({ address }) => address === previousMember.address))
+      group.faults.set(controllerMemberId(index + 1), "down");
   }
   Object.assign(group, { members, machines: machines.ids });
   if (!members.some(({ address }) => address === group.leader)) stopAsPlanned(group, machines.now);
@@ -248,13 +259,17 @@ function readmitWiped(group: ControllerGroup, machines: Machines): void {
 /** A majority of members that have restarted needs no vote from one that still waits for the old leader. */
 function noticeRestarts(group: ControllerGroup, machines: Machines, candidates: readonly Address[]): void {
   const vacancy = openVacancy(group, machines.now);
-  const stopped = group.members
+  const stoppedMembers = group.members
     .map(({ address }) => address)
-    .filter((one) => vacancy.stopped?.includes(one) || readStatus(group, machines, one) === "down");
-  vacancy.stopped = stopped;
-  const resumes = vacancy.canResume && candidates.includes(group.leader);
-  const restarted = candidates.filter((one) => stopped.includes(one));
-  if (resumes || vacancy.noticedAt <= machines.now || restarted.length < countVotesToElect(group.members.length))
+    .filter((address) => vacancy.stopped?.includes(address) || readStatus(group, machines, address) === "down");
+  vacancy.stopped = stoppedMembers;
+  const canResume = vacancy.canResume && candidates.includes(group.leader);
+  const restartedMembers = candidates.filter((address) => stoppedMembers.includes(address));
+  if (
+    canResume ||
+    vacancy.noticedAt <= machines.now ||
+    restartedMembers.length < countVotesToElect(group.members.length)
+  )
     return;
   vacancy.noticedAt = machines.now;
   vacancy.endsAt = NEVER;
@@ -263,14 +278,14 @@ function noticeRestarts(group: ControllerGroup, machines: Machines, candidates: 
 function advanceVacancy(group: ControllerGroup, now: Micros, candidates: readonly Address[]): GroupEvent | undefined {
   const vacancy = openVacancy(group, now);
   const [successor] = candidates;
-  const resumes = vacancy.canResume && now < vacancy.noticedAt && candidates.includes(group.leader);
+  const canResume = vacancy.canResume && now < vacancy.noticedAt && candidates.includes(group.leader);
   if (successor !== undefined && vacancy.endsAt === NEVER)
     vacancy.endsAt = after(later(now, vacancy.noticedAt), group.config.electionTime);
   if (successor === undefined) vacancy.endsAt = NEVER;
-  if (successor === undefined || !(resumes || vacancy.endsAt <= now)) return undefined;
-  if (!resumes) group.leader = successor;
+  if (successor === undefined || !(canResume || vacancy.endsAt <= now)) return undefined;
+  if (!canResume) group.leader = successor;
   group.vacancy = undefined;
-  return { kind: "controllerResumed", member: group.leader, isElected: !resumes };
+  return { kind: "controllerResumed", member: group.leader, isElected: !canResume };
 }
 
 /** A machine is unreachable if it does not run, or is cut off from the member that leads or is about to. */
@@ -293,25 +308,25 @@ export function findLocalMajority(
   ids: readonly ReplicaId[],
   machineOf: MachineOf,
 ): Threshold {
-  const voting = view.members.filter(({ status }) => status !== "wiped");
-  const among = ids.filter((id) => voting.some(({ address }) => address === machineOf(id)));
-  const elsewhere = voting.filter(
-    ({ address, status }) => status === "up" && !among.some((id) => machineOf(id) === address),
+  const votingMembers = view.members.filter(({ status }) => status !== "wiped");
+  const voterReplicas = ids.filter((id) => votingMembers.some(({ address }) => address === machineOf(id)));
+  const externalVoters = votingMembers.filter(
+    ({ address, status }) => status === "up" && !voterReplicas.some((id) => machineOf(id) === address),
   );
-  return { among, needed: Math.max(0, view.needed - elsewhere.length) };
+  return { among: voterReplicas, needed: Math.max(0, view.needed - externalVoters.length) };
 }
 
-/** Brings the group up to date with its machines. `before` is the view from the last review. */
+/** Brings the group up to date with its machines. `previousView` is the view from the last review. */
 export function reviewGroup(
   group: ControllerGroup,
   machines: Machines,
-  before: ControllerGroupView | undefined,
+  previousView: ControllerGroupView | undefined,
 ): GroupReview {
-  followMachines(group, machines, before);
+  followMachines(group, machines, previousView);
   const candidates = listCandidates(group, machines);
-  const works = group.vacancy === undefined && candidates.includes(group.leader);
-  if (!works && group.config.electsOnStart) noticeRestarts(group, machines, candidates);
-  const resumed = works ? undefined : advanceVacancy(group, machines.now, candidates);
+  const isWorking = group.vacancy === undefined && candidates.includes(group.leader);
+  if (!isWorking && group.config.electsOnStart) noticeRestarts(group, machines, candidates);
+  const resumeEvent = isWorking ? undefined : advanceVacancy(group, machines.now, candidates);
   if (group.vacancy === undefined) readmitWiped(group, machines);
   const { vacancy, leader, members } = group;
   const [successor] = candidates;
@@ -336,8 +351,8 @@ export function reviewGroup(
     ...(vacancy &&
       successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),
   };
-  if (vacancy === undefined) return { view, event: resumed };
+  if (vacancy === undefined) return { view, event: resumeEvent };
   const canElect = successor !== undefined;
-  const isNews = before?.leader !== undefined || canElect !== (before?.election !== undefined);
+  const isNews = previousView?.leader !== undefined || canElect !== (previousView?.election !== undefined);
   return { view, event: isNews ? { kind: "controllerStopped", member: leader, canElect } : undefined };
 }

@@ -61,13 +61,14 @@ export function validateControllerCommand({ controller }: World, { kind, member 
   const { status, placement } = present(controller, "a controller");
   const members = placement?.group.members ?? [];
   if (member === undefined) {
-    const isRebuilt = kind === "restartController" && status === "up" && members.some((one) => one.status === "wiped");
+    const isRebuilt =
+      kind === "restartController" && status === "up" && members.some((candidate) => candidate.status === "wiped");
     return isRebuilt ? undefined : validateTransition("The controller", status, kind);
   }
-  const own = members.find(({ address }) => nameOf(address) === `controller${member}`)?.ownStatus;
-  if (own === undefined)
+  const ownStatus = members.find(({ address }) => nameOf(address) === `controller${member}`)?.ownStatus;
+  if (ownStatus === undefined)
     return problem("member", `The controller has no member number ${member} on a machine of its own.`);
-  return validateTransition(`The controller’s member ${member}`, own, kind);
+  return validateTransition(`The controller’s member ${member}`, ownStatus, kind);
 }
 
 type Handler = (controller: HostedController, state: ClusterState, command: ControllerCommand) => void;

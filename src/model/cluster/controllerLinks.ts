@@ -30,7 +30,7 @@ import type { ClusterState } from "./state.ts";
 import type { LifecycleRequest } from "./world.ts";
 
 /** True if a fault that names the controller itself cuts this link, wherever the members are. */
-function isCutByName({ divisions, linkCuts }: Disconnections, from: Address, to: Address): boolean {
+function isDisconnectedByName({ divisions, linkCuts }: Disconnections, from: Address, to: Address): boolean {
   const isIsolated = divisions.some(({ groups }) =>
     groups.some((group) => group.includes(CONTROLLER) && !group.some(isReplica)),
   );
@@ -44,12 +44,15 @@ function borrowLinks(
   machine: ReplicaId | undefined,
 ): readonly [BorrowedLink, BorrowedLink] {
   const { config, network } = machines;
-  const dead = { isCut: true, quality: config.network.quality };
-  if (member === undefined || machine === undefined) return [dead, dead];
+  const deadLink = { isCut: true, quality: config.network.quality };
+  if (member === undefined || machine === undefined) return [deadLink, deadLink];
   const [neighbour = member] = listNeighbours(machines, member);
-  const borrow = (ends: (controller: Address) => readonly [Address, Address]): BorrowedLink => ({
-    isCut: isCutByName(network, ...ends(CONTROLLER)) || !reachesMember(machines, ...ends(member)),
-    quality: linkQualityOverride(config.network, ...ends(CONTROLLER)) ?? qualityOf(config.network, ...ends(neighbour)),
+  const borrow = (endpointsOf: (controller: Address) => readonly [Address, Address]): BorrowedLink => ({
+    isCut:
+      isDisconnectedByName(network, ...endpointsOf(CONTROLLER)) || !reachesMember(machines, ...endpointsOf(member)),
+    quality:
+      linkQualityOverride(config.network, ...endpointsOf(CONTROLLER)) ??
+      qualityOf(config.network, ...endpointsOf(neighbour)),
   });
   return [borrow((controller) => [machine, controller]), borrow((controller) => [controller, machine])];
 }
@@ -63,8 +66,8 @@ export function borrowAllLinks(
 ): ReadonlyMap<number, BorrowedLink> {
   const links = new Map<number, BorrowedLink>();
   for (const id of ids) {
-    const [there, back] = borrowLinks(machines, member, machineOf(id));
-    links.set(linkKey(id, CONTROLLER), there).set(linkKey(CONTROLLER, id), back);
+    const [outbound, inbound] = borrowLinks(machines, member, machineOf(id));
+    links.set(linkKey(id, CONTROLLER), outbound).set(linkKey(CONTROLLER, id), inbound);
   }
   return links;
 }
@@ -123,16 +126,17 @@ export function followGroup(state: ClusterState, machines: Machines, review: Gro
   follow(state, machines, review, machineOf);
 }
 
-/** Reviews the group of an unsharded cluster. The replicas in `orders` count as started or stopped. */
-export function reviewOwnGroup(state: ClusterState, orders: readonly LifecycleRequest[] = []): void {
+/** Reviews the group of an unsharded cluster. The replicas in `lifecycleRequests` count as started or stopped. */
+export function reviewOwnGroup(state: ClusterState, lifecycleRequests: readonly LifecycleRequest[] = []): void {
   const { controllerGroup: group, config, now, network, members } = state;
   if (group === undefined) return;
   const statusOf = (id: ReplicaId): ControllerStatus => {
-    const member = members.find((one) => one.id === id);
-    const runs = member?.alive === true || orders.some((order) => order.id === id && order.kind === "start");
-    return runs ? (member?.conditions.paused ? "paused" : "up") : "down";
+    const member = members.find((candidate) => candidate.id === id);
+    const isRunning =
+      member?.alive === true || lifecycleRequests.some((request) => request.id === id && request.kind === "start");
+    return isRunning ? (member?.conditions.paused ? "paused" : "up") : "down";
   };
   const machines = { config, now, network, ids: committedMembers(state).voters, statusOf, changesAt: NEVER };
-  const before = (state.controller?.placement ?? state.metadata)?.group;
-  followGroup(state, machines, reviewGroup(group, machines, before), (id) => id);
+  const previousView = (state.controller?.placement ?? state.metadata)?.group;
+  followGroup(state, machines, reviewGroup(group, machines, previousView), (id) => id);
 }

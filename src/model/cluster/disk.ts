@@ -46,12 +46,12 @@ export function applyDiskChange(disk: Disk, change: DiskChange): readonly Entry[
  */
 export function loseUnsynced(disk: Disk, now: Micros): boolean {
   if (disk.peerDisk !== undefined) return loseUnsyncedVersions(disk, now);
-  const lost = (disk.unsynced ?? []).filter(({ syncEndsAt }) => syncEndsAt > now);
+  const lostChanges = (disk.unsynced ?? []).filter(({ syncEndsAt }) => syncEndsAt > now);
   disk.unsynced = undefined;
-  if (lost.length === 0) return false;
+  if (lostChanges.length === 0) return false;
   const { damaged, currentTerm, votedFor } = disk;
   disk.entries = disk.entries.slice();
-  for (const { before, kept, removed } of lost.reverse()) {
+  for (const { before, kept, removed } of lostChanges.reverse()) {
     Object.assign(disk, before);
     disk.entries.splice(kept, disk.entries.length, ...removed);
   }
@@ -95,14 +95,14 @@ function write(disk: Disk, change: DiskChange): readonly Entry[] {
 
 function replaceSnapshot(disk: Disk, change: Extract<DiskChange, { kind: "snapshot" }>): readonly Entry[] {
   const { snapshot, keepTail } = change;
-  const before = disk.entries;
+  const previousEntries = disk.entries;
   if (disk.snapshot.lastIncludedIndex === BLANK_SNAPSHOT_INDEX) disk.needsCatchUp = true;
-  const folded = Math.max(0, snapshot.lastIncludedIndex - disk.snapshot.lastIncludedIndex);
-  disk.entries = keepTail ? before.slice(folded) : [];
+  const compactedCount = Math.max(0, snapshot.lastIncludedIndex - disk.snapshot.lastIncludedIndex);
+  disk.entries = keepTail ? previousEntries.slice(compactedCount) : [];
   disk.snapshot = snapshot;
   const { damaged } = disk;
   if (damaged !== undefined && (!keepTail || damaged.index <= snapshot.lastIncludedIndex)) disk.damaged = undefined;
-  return keepTail ? [] : before;
+  return keepTail ? [] : previousEntries;
 }
 
 /** A disk that reports "synced" at once but writes `syncTime` later. A crash loses all changes that are not written. */
@@ -125,25 +125,28 @@ export function beginLying(disk: Disk, syncTime: Micros): LyingDisk {
   return { syncTime, written: copyOf(disk), owed: [] };
 }
 
-function writeOwed(lying: LyingDisk, now: Micros): void {
-  while (lying.owed.length > 0 && after(present(lying.owed[0], "an owed change").at, lying.syncTime) <= now) {
-    write(lying.written, present(lying.owed.shift(), "an owed change").change);
+function writeOwed(lyingDisk: LyingDisk, now: Micros): void {
+  while (
+    lyingDisk.owed.length > 0 &&
+    after(present(lyingDisk.owed[0], "an owed change").at, lyingDisk.syncTime) <= now
+  ) {
+    write(lyingDisk.written, present(lyingDisk.owed.shift(), "an owed change").change);
   }
 }
 
 /** Records a change that a lying disk has confirmed but not written. */
-export function recordUnwrittenChange(lying: LyingDisk, at: Micros, change: DiskChange): void {
-  writeOwed(lying, at);
-  lying.owed.push({ at, change });
+export function recordUnwrittenChange(lyingDisk: LyingDisk, at: Micros, change: DiskChange): void {
+  writeOwed(lyingDisk, at);
+  lyingDisk.owed.push({ at, change });
 }
 
 /** Reduces a lying disk to the data that it has really written, in a crash at `now`. Returns true if data was lost. */
-export function loseUnwrittenChanges(disk: Disk, lying: LyingDisk, now: Micros): boolean {
-  writeOwed(lying, now);
+export function loseUnwrittenChanges(disk: Disk, lyingDisk: LyingDisk, now: Micros): boolean {
+  writeOwed(lyingDisk, now);
   disk.unsynced = undefined;
-  if (lying.owed.length === 0) return false;
-  lying.owed.length = 0;
-  Object.assign(disk, copyOf(lying.written));
+  if (lyingDisk.owed.length === 0) return false;
+  lyingDisk.owed.length = 0;
+  Object.assign(disk, copyOf(lyingDisk.written));
   return true;
 }
 
@@ -206,19 +209,22 @@ export function forgetUnpersisted(disk: Disk, rules: Rules): void {
   if (disk.peerDisk !== undefined) disk.peerDisk = createLeaderlessDisk(disk.peerDisk.rule);
 }
 
-/** Lowers the saved commit index to the last committed entry that survived a crash. `before` is the disk before it. */
-export function trimCommitIndex(disk: Disk, before: Disk): void {
-  if (before.commitIndex === undefined) return;
-  let index = Math.min(before.commitIndex, lastLogIndex(disk));
-  while (index > disk.snapshot.lastIncludedIndex && termAt(disk, index) !== termAt(before, index)) index -= 1;
+/**
+ * Lowers the saved commit index to the last committed entry that survived a crash. `previousDisk` is the disk before
+ * it.
+ */
+export function trimCommitIndex(disk: Disk, previousDisk: Disk): void {
+  if (previousDisk.commitIndex === undefined) return;
+  let index = Math.min(previousDisk.commitIndex, lastLogIndex(disk));
+  while (index > disk.snapshot.lastIncludedIndex && termAt(disk, index) !== termAt(previousDisk, index)) index -= 1;
   disk.commitIndex = logIndex(index);
 }
 
 /** Damages the newest record with an embedding, and returns its log index; undefined if the log has no such record. */
 export function damageRecord(disk: Disk): LogIndex | undefined {
   if (disk.peerDisk !== undefined) damageLeaderlessDisk(disk.peerDisk);
-  for (let at = disk.entries.length - 1; at >= 0; at -= 1) {
-    const entry = disk.entries[at];
+  for (let index = disk.entries.length - 1; index >= 0; index -= 1) {
+    const entry = disk.entries[index];
     if (entry?.operation.kind !== "put") continue;
     disk.damaged = { ...entry, operation: { ...entry.operation, embedding: damagedCopy(entry.operation.embedding) } };
     return entry.index;
@@ -228,7 +234,7 @@ export function damageRecord(disk: Disk): LogIndex | undefined {
 
 /** A damaged copy of an embedding: every other number has the wrong sign, as from a bit that is stuck. */
 function damagedCopy(embedding: Embedding): Embedding {
-  return createEmbedding(unitVector(embedding.values.map((value, at) => (at % 2 === 0 ? -value : value))));
+  return createEmbedding(unitVector(embedding.values.map((value, index) => (index % 2 === 0 ? -value : value))));
 }
 
 /**
@@ -251,8 +257,8 @@ export function verifyChecksums(disk: Disk): LogIndex | undefined {
 export function readDamage(disk: Disk): boolean {
   if (disk.peerDisk !== undefined) return readDamagedRecord(disk.peerDisk, damagedCopy);
   const { damaged, entries } = disk;
-  const at = damaged === undefined ? -1 : damaged.index - disk.snapshot.lastIncludedIndex - 1;
-  if (damaged === undefined || entries[at] === undefined) return false;
-  entries[at] = damaged;
+  const damagedIndex = damaged === undefined ? -1 : damaged.index - disk.snapshot.lastIncludedIndex - 1;
+  if (damaged === undefined || entries[damagedIndex] === undefined) return false;
+  entries[damagedIndex] = damaged;
   return true;
 }

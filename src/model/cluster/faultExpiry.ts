@@ -3,26 +3,30 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { after, type Micros } from "../../base/units.ts";
 import type { ScheduledFault, World } from "./world.ts";
 
-/** Schedules a command, usually the end of a fault, for when the time `lasts` has passed. */
-export function scheduleCommand({ now, gameDay: { repairs } }: World, lasts: Micros, strike: ScheduledFault): void {
-  const at = after(now, lasts);
-  const place = repairs.findIndex((later) => later.at > at);
-  repairs.splice(place < 0 ? repairs.length : place, 0, { ...strike, at });
+/** Schedules a command, usually the end of a fault, for when `duration` has passed. */
+export function scheduleCommand(
+  { now, gameDay: { repairs } }: World,
+  duration: Micros,
+  scheduledFault: ScheduledFault,
+): void {
+  const at = after(now, duration);
+  const index = repairs.findIndex((repair) => repair.at > at);
+  repairs.splice(index < 0 ? repairs.length : index, 0, { ...scheduledFault, at });
 }
 
 /** Cancels the start that a rolling restart has scheduled for a replica. Returns true if there was one. */
 export function cancelScheduledRestart({ gameDay: { repairs } }: World, replicaId: ReplicaId): boolean {
-  const at = repairs.findIndex(
+  const index = repairs.findIndex(
     ({ by, command }) => by === "order" && command.kind === "restart" && command.replicaId === replicaId,
   );
-  if (at >= 0) repairs.splice(at, 1);
-  return at >= 0;
+  if (index >= 0) repairs.splice(index, 1);
+  return index >= 0;
 }
 
 /** Cancels the scheduled end of a replica's pause, which is over already. Otherwise it could end a later pause. */
 export function cancelScheduledResume({ gameDay: { repairs } }: World, replicaId: ReplicaId): void {
-  const at = repairs.findIndex(
+  const index = repairs.findIndex(
     ({ by, command }) => by === "time" && command.kind === "resume" && command.replicaId === replicaId,
   );
-  if (at >= 0) repairs.splice(at, 1);
+  if (index >= 0) repairs.splice(index, 1);
 }

@@ -38,8 +38,8 @@ type PlainRecord = Readonly<Record<string, unknown>>;
 const digests = new WeakMap<object, HashState>();
 
 function cachedDigest(value: PlainRecord): HashState {
-  const known = digests.get(value);
-  if (known !== undefined) return known;
+  const cached = digests.get(value);
+  if (cached !== undefined) return cached;
   const digest = createHash();
   feedFields(digest, value);
   digests.set(value, digest);

@@ -18,8 +18,11 @@ export function captureInSyncRequest(replica: AnyReplica, at: Micros): InSyncReq
   const removals: InSyncRequest["removals"] = assignment.inSync
     .filter((id) => !request.inSync.includes(id))
     .map((follower) => {
-      const peer = peers.find(({ id }) => id === follower);
-      return { follower, reason: peer ? (findRemovalReason(replica, controller, peer, at) ?? "surplus") : "leaving" };
+      const progress = peers.find(({ id }) => id === follower);
+      return {
+        follower,
+        reason: progress ? (findRemovalReason(replica, controller, progress, at) ?? "surplus") : "leaving",
+      };
     });
   return { version: assignment.version, inSync: request.inSync, removals };
 }

@@ -42,7 +42,7 @@ export function indexesProgress(run: Run): IndexProgress {
 
 /** The progress of several indexes as one. */
 export function totalProgress(parts: readonly IndexProgress[]): IndexProgress {
-  const sum = (of: (part: IndexProgress) => number) => parts.reduce((so, part) => so + of(part), 0);
+  const sum = (select: (part: IndexProgress) => number) => parts.reduce((total, part) => total + select(part), 0);
   return { done: sum(({ done }) => done), total: sum(({ total }) => total) };
 }
 
@@ -51,13 +51,15 @@ export function freeOtherIndexes(run: Run): void {
   dropOtherGraphs(replicasOf(run).map(searchedStoreOf));
 }
 
-/** Builds the indexes of `run` until no search takes long any more. Returns false if `enough` returned true before. */
-export function advanceIndexes(run: Run, enough: () => boolean): boolean {
+/**
+ * Builds the indexes of `run` until no search takes long any more. Returns false if `shouldPause` returned true before.
+ */
+export function advanceIndexes(run: Run, shouldPause: () => boolean): boolean {
   for (const replica of replicasOf(run)) {
     if (!needsIndex(replica)) continue;
     for (let { done, total } = indexProgress(replica); done < total; ) {
       ({ done, total } = advanceIndex(replica, 1));
-      for (let event = 0; event < EVENTS_PER_INSERTION; event += 1) if (enough()) return false;
+      for (let event = 0; event < EVENTS_PER_INSERTION; event += 1) if (shouldPause()) return false;
     }
   }
   return true;
@@ -65,13 +67,13 @@ export function advanceIndexes(run: Run, enough: () => boolean): boolean {
 
 /**
  * Computes `run` up to `until` like {@link Run.runUntil}, but builds an index in slices before a search would have to
- * wait for it. `enough` is called after every event, and `pauses` as often while an index is being built; both stop the
- * run by returning true.
+ * wait for it. `shouldPause` is called after every event, and `pauses` as often while an index is being built; both
+ * stop the run by returning true.
  */
-export function runWithIndexes(run: Run, until: Micros, enough: () => boolean, pauses = enough): boolean {
+export function runWithIndexes(run: Run, until: Micros, shouldPause: () => boolean, pauses = shouldPause): boolean {
   let isEnough = false;
   const stops = () => {
-    isEnough = enough();
+    isEnough = shouldPause();
     return isEnough || needsIndexes(run);
   };
   do {

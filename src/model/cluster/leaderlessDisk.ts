@@ -28,29 +28,29 @@ export function isLeaderlessDiskChange(change: DiskChange): change is DiskChange
 
 function applyChange(disk: LeaderlessDisk, change: LeaderlessDiskChange): void {
   if (change.kind === "letters") {
-    const gone = new Set(change.gone);
-    disk.hints = [...disk.hints.filter(({ number }) => !gone.has(number)), ...change.added];
+    const removedKeys = new Set(change.gone);
+    disk.hints = [...disk.hints.filter(({ number }) => !removedKeys.has(number)), ...change.added];
   } else {
     disk.versions.set(change.id, change.held);
     if (disk.damaged === change.id) disk.damaged = undefined;
   }
 }
 
-function undoChange(disk: LeaderlessDisk, before: LeaderlessDiskPart): void {
-  if ("hints" in before) disk.hints = before.hints;
-  else if (before.held === undefined) disk.versions.delete(before.id);
-  else disk.versions.set(before.id, before.held);
+function undoChange(disk: LeaderlessDisk, previous: LeaderlessDiskPart): void {
+  if ("hints" in previous) disk.hints = previous.hints;
+  else if (previous.held === undefined) disk.versions.delete(previous.id);
+  else disk.versions.set(previous.id, previous.held);
 }
 
 /** Applies one change to the disk of a leaderless cluster. A crash can undo the change until its sync ends. */
 export function changeLeaderlessDisk({ peerDisk }: Disk, change: DiskChange & LeaderlessDiskChange): void {
-  const there = present(peerDisk, "the disk of a replica without a leader");
+  const leaderlessDisk = present(peerDisk, "the disk of a replica without a leader");
   if (change.sync !== undefined) {
     const { beginsAt, endsAt: syncEndsAt } = change.sync;
-    there.unsynced = there.unsynced.filter((under) => under.syncEndsAt > beginsAt);
-    there.unsynced.push({ syncEndsAt, before: captureUndoState(there, change) });
+    leaderlessDisk.unsynced = leaderlessDisk.unsynced.filter((pending) => pending.syncEndsAt > beginsAt);
+    leaderlessDisk.unsynced.push({ syncEndsAt, before: captureUndoState(leaderlessDisk, change) });
   }
-  applyChange(there, change);
+  applyChange(leaderlessDisk, change);
 }
 
 /** The current content of the part of a disk that `change` will replace. */
@@ -60,20 +60,20 @@ function captureUndoState({ hints, versions }: LeaderlessDisk, change: Leaderles
 
 /** Undoes the changes of a disk that are not synced when its replica crashes. Returns true if there were any. */
 export function loseUnsyncedVersions({ peerDisk }: Disk, now: Micros): boolean {
-  const lost = peerDisk?.unsynced.filter(({ syncEndsAt }) => syncEndsAt > now) ?? [];
+  const lostChanges = peerDisk?.unsynced.filter(({ syncEndsAt }) => syncEndsAt > now) ?? [];
   if (peerDisk === undefined) return false;
   peerDisk.unsynced = [];
-  for (const { before } of lost.reverse()) undoChange(peerDisk, before);
-  return lost.length > 0;
+  for (const { before } of lostChanges.reverse()) undoChange(peerDisk, before);
+  return lostChanges.length > 0;
 }
 
 /** The newest write with an embedding on a disk; undefined if there is none. */
 function newestPut({ versions }: LeaderlessDisk): StoredVersion | undefined {
   let newest: StoredVersion | undefined;
-  for (const held of versions.values()) {
-    for (const one of held) {
-      if (one.item === undefined) continue;
-      if (newest === undefined || compareVersions(one.version, newest.version) > 0) newest = one;
+  for (const itemVersions of versions.values()) {
+    for (const version of itemVersions) {
+      if (version.item === undefined) continue;
+      if (newest === undefined || compareVersions(version.version, newest.version) > 0) newest = version;
     }
   }
   return newest;
@@ -100,9 +100,11 @@ export function dropDamaged(disk: LeaderlessDisk): string | undefined {
 export function readDamagedRecord(disk: LeaderlessDisk, damage: (embedding: Embedding) => Embedding): boolean {
   const { damaged: id, versions } = disk;
   if (id === undefined) return false;
-  const held = (versions.get(id) ?? []).map((one) => {
-    return one.item === undefined ? one : { ...one, item: { ...one.item, embedding: damage(one.item.embedding) } };
+  const itemVersions = (versions.get(id) ?? []).map((version) => {
+    return version.item === undefined
+      ? version
+      : { ...version, item: { ...version.item, embedding: damage(version.item.embedding) } };
   });
-  applyChange(disk, { kind: "versions", id, held });
+  applyChange(disk, { kind: "versions", id, held: itemVersions });
   return true;
 }

@@ -55,38 +55,45 @@ function pendingStreamSources(
   voters: readonly ReplicaId[],
 ): readonly ReplicaId[] {
   const { fetched } = state.members[slotOf(id)]?.status ?? {};
-  const heard = isUp(state, id) && fetched?.change === group.committed?.logIndex ? (fetched?.from ?? []) : [];
-  return voters.filter((other) => other !== id && !heard.includes(other));
+  const streamedFrom = isUp(state, id) && fetched?.change === group.committed?.logIndex ? (fetched?.from ?? []) : [];
+  return voters.filter((otherVoter) => otherVoter !== id && !streamedFrom.includes(otherVoter));
 }
 
 function quorumOf({ config: { cluster } }: ClusterState, { length }: readonly ReplicaId[]): number {
   return scaleQuorum(cluster, cluster.writeQuorum, length);
 }
 
-/** True if every write is on a replica outside `unheard`, or if the unheard replicas are down and being removed. */
+/**
+ * True if every write is on a replica outside `pendingSources`, or if the unheard replicas are down and being removed.
+ */
 function hasStreamedEnough(
   state: ClusterState,
   { orders }: MembershipGroup,
   voters: readonly ReplicaId[],
-  unheard: readonly ReplicaId[],
+  pendingSources: readonly ReplicaId[],
 ): boolean {
   const isLost = (id: ReplicaId) =>
-    !isUp(state, id) && orders.some((order) => order.kind === "members" && order.leaving.includes(id));
-  return !mayHideWrite(voters, unheard, quorumOf(state, voters), isLost);
+    !isUp(state, id) && orders.some((request) => request.kind === "members" && request.leaving.includes(id));
+  return !mayHideWrite(voters, pendingSources, quorumOf(state, voters), isLost);
 }
 
 function joinStep(
   state: ClusterState,
   group: MembershipGroup,
   id: ReplicaId,
-  learns: boolean,
+  joinsAsLearner: boolean,
 ): MembershipStep | undefined {
   const { voters, learners } = committedMembers(state);
-  const joined = { voters: unionOf(voters, [id]), learners: learners.filter((other) => other !== id) };
-  if (!learns) return { members: joined, unheard: voters.length };
+  const joinedMembers = {
+    voters: unionOf(voters, [id]),
+    learners: learners.filter((otherLearner) => otherLearner !== id),
+  };
+  if (!joinsAsLearner) return { members: joinedMembers, unheard: voters.length };
   if (!learners.includes(id)) return { members: { voters, learners: unionOf(learners, [id]) }, fetching: [id] };
-  const unheard = pendingStreamSources(state, group, id, voters);
-  return hasStreamedEnough(state, group, voters, unheard) ? { members: joined, unheard: unheard.length } : undefined;
+  const pendingSources = pendingStreamSources(state, group, id, voters);
+  return hasStreamedEnough(state, group, voters, pendingSources)
+    ? { members: joinedMembers, unheard: pendingSources.length }
+    : undefined;
 }
 
 /**
@@ -95,41 +102,44 @@ function joinStep(
  */
 function leaveStep(state: ClusterState, group: MembershipGroup, id: ReplicaId): MembershipStep | undefined {
   const { voters, learners, outgoing } = committedMembers(state);
-  const staying = voters.filter((other) => other !== id);
-  if (learners.includes(id)) return { members: { voters, learners: learners.filter((other) => other !== id) } };
-  if (outgoing === undefined) return { members: { voters: staying, learners, outgoing: voters }, fetching: staying };
-  const running = voters.filter((other) => isUp(state, other));
-  const unheard = unionOf(...running.map((other) => pendingStreamSources(state, group, other, outgoing)));
-  const isReady = running.length >= quorumOf(state, voters) && !unheard.some((other) => running.includes(other));
-  if (!isReady || !hasStreamedEnough(state, group, outgoing, unheard)) return undefined;
-  return { members: { voters, learners }, unheard: unheard.length };
+  const remainingVoters = voters.filter((otherVoter) => otherVoter !== id);
+  if (learners.includes(id))
+    return { members: { voters, learners: learners.filter((otherLearner) => otherLearner !== id) } };
+  if (outgoing === undefined)
+    return { members: { voters: remainingVoters, learners, outgoing: voters }, fetching: remainingVoters };
+  const running = voters.filter((voter) => isUp(state, voter));
+  const pendingSources = unionOf(...running.map((replica) => pendingStreamSources(state, group, replica, outgoing)));
+  const isReady =
+    running.length >= quorumOf(state, voters) && !pendingSources.some((replica) => running.includes(replica));
+  if (!isReady || !hasStreamedEnough(state, group, outgoing, pendingSources)) return undefined;
+  return { members: { voters, learners }, unheard: pendingSources.length };
 }
 
 /** Advances or completes the first request, if it is a membership change. */
 export function advanceLeaderlessChange(
   state: ClusterState,
   group: MembershipGroup,
-  order: MembershipRequest | undefined,
+  request: MembershipRequest | undefined,
 ): void {
   const members = committedMembers(state);
   const { voters, learners, outgoing } = members;
-  const [[joining], [leaving]] = [order?.joining ?? [], order?.leaving ?? []];
-  if (outgoing?.some((id) => !voters.includes(id) && id !== leaving) === true) {
+  const [[joiningId], [leavingId]] = [request?.joining ?? [], request?.leaving ?? []];
+  if (outgoing?.some((id) => !voters.includes(id) && id !== leavingId) === true) {
     // The removal of this replica was cancelled.
     announceMembers(state, group, { members: { voters: outgoing, learners } });
     return;
   }
-  if (order === undefined) return;
-  const isJoining = joining !== undefined && !voters.includes(joining);
+  if (request === undefined) return;
+  const isJoining = joiningId !== undefined && !voters.includes(joiningId);
   const isLeaving =
-    leaving !== undefined && allMembersOf(members).includes(leaving) && allMembersOf(members).length > 1;
+    leavingId !== undefined && allMembersOf(members).includes(leavingId) && allMembersOf(members).length > 1;
   const step = isJoining
-    ? joinStep(state, group, joining, order.learns)
+    ? joinStep(state, group, joiningId, request.learns)
     : isLeaving
-      ? leaveStep(state, group, leaving)
+      ? leaveStep(state, group, leavingId)
       : undefined;
   if (step !== undefined) announceMembers(state, group, step);
   if (isJoining || isLeaving) return;
-  removeRequests(group, (one) => one === order);
-  reportWorldEvent(state, state.now, { kind: "orderEnded", order, how: "done" });
+  removeRequests(group, (candidate) => candidate === request);
+  reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "done" });
 }

@@ -18,24 +18,26 @@ function translateEvent(event: NonNullable<GroupReview["event"]>): MetadataEvent
 
 function listEvents(
   { view, event }: GroupReview,
-  before: ControllerGroupView | undefined,
+  previousView: ControllerGroupView | undefined,
   { ids }: Machines,
 ): readonly MetadataEvent[] {
-  const [earlier, now] = [before?.excluded ?? [], view.excluded ?? []];
-  const returned = earlier.filter((id) => !now.includes(id) && ids.includes(id));
+  const [previouslyExcluded, nowExcluded] = [previousView?.excluded ?? [], view.excluded ?? []];
+  const returnedReplicas = previouslyExcluded.filter((id) => !nowExcluded.includes(id) && ids.includes(id));
   return [
     ...(event === undefined ? [] : [translateEvent(event)]),
-    ...now.filter((id) => !earlier.includes(id)).map((member): MetadataEvent => ({ kind: "memberExcluded", member })),
-    ...returned.map((member): MetadataEvent => ({ kind: "memberReadmitted", member })),
+    ...nowExcluded
+      .filter((id) => !previouslyExcluded.includes(id))
+      .map((member): MetadataEvent => ({ kind: "memberExcluded", member })),
+    ...returnedReplicas.map((member): MetadataEvent => ({ kind: "memberReadmitted", member })),
   ];
 }
 
 function informReplica(state: ClusterState, member: Member, { connected, excluded }: MetadataFacts): void {
   const { lacksMetadata: _, excluded: __, isStarting: wasStarting, ...faults } = member.conditions;
-  const peers = excluded.filter((id) => id !== member.id);
+  const excludedPeers = excluded.filter((id) => id !== member.id);
   const isStarting = state.config.cluster.metadata?.neededToStart === true && (wasStarting || !member.alive);
   const known = connected.includes(member.id)
-    ? peers.length > 0 && { excluded: peers }
+    ? excludedPeers.length > 0 && { excluded: excludedPeers }
     : { lacksMetadata: true, ...(isStarting && { isStarting }) };
   const conditions = { ...faults, ...known };
   if (!deepEqual(conditions, member.conditions)) setConditions(state, member, conditions);

@@ -51,7 +51,7 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
   const [first] = group.orders;
   const isLeaderBased = hasLeader(state.config.cluster);
   if (!isLeaderBased) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);
-  const stopped = state.members.flatMap((member) =>
+  const stopRequests = state.members.flatMap((member) =>
     shouldShutDown(state, group, member) ? endReplica(state, group, member) : [],
   );
   const command =
@@ -62,7 +62,7 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
     state.now,
     first === undefined ? later(IDLE_POLL_INTERVAL, heartbeatInterval) : heartbeatInterval,
   );
-  return { stopped, command };
+  return { stopped: stopRequests, command };
 }
 
 /** True for a running replica that knows it was removed, and for a new replica that no request needs any more. */
@@ -71,7 +71,7 @@ function shouldShutDown(state: ClusterState, { orders }: MembershipGroup, { id, 
   // Without elections, the operator itself tells a replica of its removal.
   if (membership === "removed") return !electsLeader(state.config.cluster);
   if (membership !== "newcomer") return membership === "left" && alive;
-  return !orders.some((order) => order.kind === "members" && [...order.joining, ...order.leaving].includes(id));
+  return !orders.some((request) => request.kind === "members" && [...request.joining, ...request.leaving].includes(id));
 }
 
 /** Retires a replica permanently, and returns the instruction to stop it if it is running. */
@@ -79,10 +79,10 @@ export function endReplica(state: ClusterState, group: MembershipGroup, member: 
   const { id, alive } = member;
   if (!group.left.includes(id)) group.left = [...group.left, id];
   flushDisk(member);
-  const stopped = alive ? stopProcess(state, id) : [];
+  const stopRequests = alive ? stopProcess(state, id) : [];
   member.refuses = true;
   reportWorldEvent(state, state.now, { kind: "replicaLeft", replicaId: id });
-  return stopped;
+  return stopRequests;
 }
 
 function getRequestProgress(group: MembershipGroup, { number }: OperatorRequest, now: Micros): OperatorWork {
@@ -91,23 +91,23 @@ function getRequestProgress(group: MembershipGroup, { number }: OperatorRequest,
 }
 
 /** The most up-to-date running voter that is not leaving; undefined if there is none. */
-function pickSuccessor(state: ClusterState, leader: Member, leaving: readonly ReplicaId[]): ReplicaId | undefined {
+function pickSuccessor(state: ClusterState, leader: Member, leavingIds: readonly ReplicaId[]): ReplicaId | undefined {
   const { voters } = committedMembers(state);
-  const able = leader.status.progress.filter(
+  const eligibleFollowers = leader.status.progress.filter(
     ({ replicaId: id }) =>
       voters.includes(id) &&
-      !leaving.includes(id) &&
+      !leavingIds.includes(id) &&
       state.members[slotOf(id)]?.alive === true &&
       !cannotBeAppointed(state, id),
   );
-  return able.toSorted((a, b) => b.matchIndex - a.matchIndex)[0]?.replicaId;
+  return eligibleFollowers.toSorted((a, b) => b.matchIndex - a.matchIndex)[0]?.replicaId;
 }
 
 /** Asks a leader once to hand over, and waits for `wait` afterwards. Undefined if it was asked, or has no successor. */
-function requestTransferOnce(state: ClusterState, work: OperatorWork, leaving: readonly ReplicaId[], wait: Micros) {
+function requestTransferOnce(state: ClusterState, work: OperatorWork, leavingIds: readonly ReplicaId[], wait: Micros) {
   const leader = liveLeader(state);
-  if (leader === undefined || !leaving.includes(leader.id) || work.hasAsked) return undefined;
-  const replicaId = pickSuccessor(state, leader, leaving);
+  if (leader === undefined || !leavingIds.includes(leader.id) || work.hasAsked) return undefined;
+  const replicaId = pickSuccessor(state, leader, leavingIds);
   if (replicaId === undefined) return undefined;
   Object.assign(work, { hasAsked: true, waitsUntil: after(state.now, wait) });
   return { kind: "transfer", replicaId } as const;
@@ -125,9 +125,9 @@ function insistOnTransfer(state: ClusterState, work: OperatorWork, leader: Repli
  * The leadership transfer that a request needs first. A leader accepts no membership change during a transfer, so the
  * request waits.
  */
-function handOver(state: ClusterState, group: MembershipGroup, order: MembershipRequest): Command | undefined {
-  return order.handOver
-    ? requestTransferOnce(state, getRequestProgress(group, order, state.now), order.leaving, ZERO)
+function handOver(state: ClusterState, group: MembershipGroup, request: MembershipRequest): Command | undefined {
+  return request.handOver
+    ? requestTransferOnce(state, getRequestProgress(group, request, state.now), request.leaving, ZERO)
     : undefined;
 }
 
@@ -138,13 +138,13 @@ function handOver(state: ClusterState, group: MembershipGroup, order: Membership
 function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void {
   const leader = liveLeader(state);
   if (leader === undefined) return;
-  const due = state.config.cluster.rules.oneChangeAtATime ? group.orders.slice(0, 1) : group.orders;
-  const orders = due.filter((order) => order.kind === "members");
-  const told =
-    orders.length === 0 ? "" : [leader.id, leader.status.currentTerm, ...orders.map(({ number }) => number)].join();
-  if (told === group.told) return;
-  group.told = told;
-  enqueueReplicaInput(state, leader.id, { kind: "orders", orders });
+  const dueRequests = state.config.cluster.rules.oneChangeAtATime ? group.orders.slice(0, 1) : group.orders;
+  const requests = dueRequests.filter((request) => request.kind === "members");
+  const requestKey =
+    requests.length === 0 ? "" : [leader.id, leader.status.currentTerm, ...requests.map(({ number }) => number)].join();
+  if (requestKey === group.told) return;
+  group.told = requestKey;
+  enqueueReplicaInput(state, leader.id, { kind: "orders", orders: requests });
 }
 
 /**
@@ -168,31 +168,31 @@ export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "targe
 function abandonRestart(
   state: ClusterState,
   group: MembershipGroup,
-  order: RollingRestartRequest,
+  request: RollingRestartRequest,
   reason: string,
 ): void {
-  const skipped = allMembersOf(committedMembers(state)).filter((id) => !order.stopped.includes(id));
-  const problem = describeAbandonedRestart(reason, skipped.map(nameOf));
-  removeRequests(group, ({ number }) => number === order.number);
-  reportWorldEvent(state, state.now, { kind: "orderEnded", order, how: "abandoned" });
+  const skippedIds = allMembersOf(committedMembers(state)).filter((id) => !request.stopped.includes(id));
+  const problem = describeAbandonedRestart(reason, skippedIds.map(nameOf));
+  removeRequests(group, ({ number }) => number === request.number);
+  reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "abandoned" });
   reportWorldEvent(state, state.now, {
     kind: "commandIgnored",
-    command: { kind: "restartAll", ...order.plan },
+    command: { kind: "restartAll", ...request.plan },
     problem,
   });
 }
 
 function warnOfSkipped(state: ClusterState, { plan, stopped }: RollingRestartRequest): void {
-  const skipped = allMembersOf(committedMembers(state)).filter((id) => !stopped.includes(id));
-  if (skipped.length === 0) return;
-  const problem = describeSkippedReplicas(skipped.map(nameOf));
+  const skippedIds = allMembersOf(committedMembers(state)).filter((id) => !stopped.includes(id));
+  if (skippedIds.length === 0) return;
+  const problem = describeSkippedReplicas(skippedIds.map(nameOf));
   reportWorldEvent(state, state.now, { kind: "commandIgnored", command: { kind: "restartAll", ...plan }, problem });
 }
 
 /** The next command of a rolling restart; undefined while the operator waits, and at the end. */
-function restartNext(state: ClusterState, group: MembershipGroup, order: RollingRestartRequest): Command | undefined {
-  const { plan, stopped } = order;
-  const work = getRequestProgress(group, order, state.now);
+function restartNext(state: ClusterState, group: MembershipGroup, request: RollingRestartRequest): Command | undefined {
+  const { plan, stopped } = request;
+  const work = getRequestProgress(group, request, state.now);
   const last = stopped.at(-1);
   if (state.now < work.waitsUntil) return undefined;
   // A replica that is being removed may never come back, and its removal may be queued behind this request.
@@ -204,29 +204,31 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
   const hasTimedOut = isGuarded && between(work.waitsUntil, state.now) >= ROLLING_RESTART_TIMEOUT;
   if (isAwaited && isDraining(state.config.cluster, between(work.waitsUntil, state.now))) return undefined;
   // A blocked restart has already seen the last replica catch up.
-  if (plan.caughtUp && isAwaited && !order.isBlocked && !hasCaughtUp(state, work, last)) {
-    if (hasTimedOut) abandonRestart(state, group, order, `${nameOf(last)} did not catch up`);
+  if (plan.caughtUp && isAwaited && !request.isBlocked && !hasCaughtUp(state, work, last)) {
+    if (hasTimedOut) abandonRestart(state, group, request, `${nameOf(last)} did not catch up`);
     return undefined;
   }
   const members = committedMembers(state);
-  const open = allMembersOf(members).filter((id) => !stopped.includes(id) && state.members[slotOf(id)]?.alive);
-  if (open.length === 0) {
-    removeRequests(group, (one) => one === order);
-    reportWorldEvent(state, state.now, { kind: "orderEnded", order, how: "done" });
-    if (isGuarded) warnOfSkipped(state, order);
+  const pendingIds = allMembersOf(members).filter((id) => !stopped.includes(id) && state.members[slotOf(id)]?.alive);
+  if (pendingIds.length === 0) {
+    removeRequests(group, (candidate) => candidate === request);
+    reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "done" });
+    if (isGuarded) warnOfSkipped(state, request);
     return undefined;
   }
-  const candidates = open.filter((id) => !(isGuarded && members.voters.includes(id) && wouldLoseQuorum(state, [id])));
+  const candidates = pendingIds.filter(
+    (id) => !(isGuarded && members.voters.includes(id) && wouldLoseQuorum(state, [id])),
+  );
   const leader = liveLeader(state)?.id;
   const next = candidates.find((id) => !plan.leaderLast || id !== leader) ?? candidates[0];
-  const { isBlocked, ...unblocked } = order;
-  if (next === undefined && leader !== undefined && open.includes(leader) && mustTransferFirst(state, [leader])) {
+  const { isBlocked, ...unblockedRequest } = request;
+  if (next === undefined && leader !== undefined && pendingIds.includes(leader) && mustTransferFirst(state, [leader])) {
     const transfer = insistOnTransfer(state, work, leader);
     if (transfer !== undefined) return transfer;
   }
   if (next === undefined && group.orders.length > 1) {
     // Queued membership changes go first, since they may replace the voter that the restart is waiting for.
-    group.orders = [...group.orders.slice(1), unblocked];
+    group.orders = [...group.orders.slice(1), unblockedRequest];
     group.work = undefined;
     return undefined;
   }
@@ -235,16 +237,16 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
       abandonRestart(
         state,
         group,
-        order,
+        request,
         `stopping another replica would ${hasController(state.config.cluster) ? "stop writes" : "leave no quorum"}`,
       );
-    else if (!isBlocked) group.orders = group.orders.with(0, { ...order, isBlocked: true });
+    else if (!isBlocked) group.orders = group.orders.with(0, { ...request, isBlocked: true });
     return undefined;
   }
-  if (isBlocked) group.orders = group.orders.with(0, unblocked);
+  if (isBlocked) group.orders = group.orders.with(0, unblockedRequest);
   const handover = plan.handOver ? requestTransferOnce(state, work, [next], DELAY_AFTER_HANDOVER) : undefined;
   if (handover !== undefined) return handover;
-  group.orders = [{ ...unblocked, stopped: [...stopped, next] }, ...group.orders.slice(1)];
+  group.orders = [{ ...unblockedRequest, stopped: [...stopped, next] }, ...group.orders.slice(1)];
   Object.assign(work, {
     waitsUntil: after(state.now, after(plan.lasts, micros(1))),
     hasAsked: false,

@@ -20,9 +20,9 @@ export type OperatorCommand = Extract<
 >;
 
 /** The voters after all these requests have completed. */
-function plannedVoters(world: World, orders = world.group?.orders ?? []): readonly ReplicaId[] {
-  const leaving = leavingReplicas(orders);
-  return unionOf(committedMembers(world).voters, joiningReplicas(orders)).filter((id) => !leaving.includes(id));
+function plannedVoters(world: World, requests = world.group?.orders ?? []): readonly ReplicaId[] {
+  const leavingIds = leavingReplicas(requests);
+  return unionOf(committedMembers(world).voters, joiningReplicas(requests)).filter((id) => !leavingIds.includes(id));
 }
 
 function checkReplicaLimit({ members }: World, field: string, newcomers: number): Problem {
@@ -42,48 +42,49 @@ function checkEnoughRemain({ config: { cluster } }: World, field: string, remain
 
 function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Problem {
   const voters = plannedVoters(world);
-  const { voters: now, learners } = committedMembers(world);
-  const isOrdered = world.group?.orders.some((order) => order.kind === "members" && order.leaving.includes(id));
+  const { voters: currentVoters, learners } = committedMembers(world);
+  const isOrdered = world.group?.orders.some((request) => request.kind === "members" && request.leaving.includes(id));
   if (isOrdered === true) return problem("replicaId", `${nameOf(id)} is already being removed.`);
-  if (voters.includes(id) && !now.includes(id)) {
+  if (voters.includes(id) && !currentVoters.includes(id)) {
     return problem("replicaId", `${nameOf(id)} is still joining. Cancel that membership change instead.`);
   }
-  if (!now.includes(id) && !learners.includes(id))
+  if (!currentVoters.includes(id) && !learners.includes(id))
     return problem("replicaId", `${nameOf(id)} is not a member of the cluster.`);
   if (isReplaced) return checkReplicaLimit(world, "replicaId", 1);
-  return checkEnoughRemain(world, "replicaId", voters.filter((other) => other !== id).length);
+  return checkEnoughRemain(world, "replicaId", voters.filter((otherVoter) => otherVoter !== id).length);
 }
 
 function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
-  const planned = plannedVoters(world);
-  const given = world.members.length;
+  const plannedIds = plannedVoters(world);
+  const highestId = world.members.length;
   const tooFew = checkEnoughRemain(world, "voters", unionOf(voters).length);
   if (tooFew !== undefined) return tooFew;
-  const gone = voters.find((id) => id <= given && !planned.includes(id));
-  if (gone !== undefined)
+  const removedId = voters.find((id) => id <= highestId && !plannedIds.includes(id));
+  if (removedId !== undefined)
     return problem(
       "voters",
-      `${nameOf(gone)} is not a member, and a removed replica cannot rejoin. Add a new replica instead.`,
+      `${nameOf(removedId)} is not a member, and a removed replica cannot rejoin. Add a new replica instead.`,
     );
-  const fresh = unionOf(voters).filter((id) => id > given);
-  if (fresh.some((id, at) => id !== given + at + 1)) {
-    return problem("voters", `New replicas must be numbered consecutively, starting at r${given + 1}.`);
+  const newIds = unionOf(voters).filter((id) => id > highestId);
+  if (newIds.some((id, index) => id !== highestId + index + 1)) {
+    return problem("voters", `New replicas must be numbered consecutively, starting at r${highestId + 1}.`);
   }
-  const isSame = fresh.length === 0 && planned.every((id) => voters.includes(id));
+  const isSame = newIds.length === 0 && plannedIds.every((id) => voters.includes(id));
   return isSame ? problem("voters", `These replicas are already the ${memberNoun(world)}s.`) : undefined;
 }
 
 function findRequest({ group }: World, number: number | undefined): OperatorRequest | undefined {
-  return group?.orders.find((order) => number === undefined || order.number === number);
+  return group?.orders.find((request) => number === undefined || request.number === number);
 }
 
-function validateCancellation(world: World, order: OperatorRequest | undefined): Problem {
+function validateCancellation(world: World, request: OperatorRequest | undefined): Problem {
   const { group } = world;
-  if (order === undefined) return problem("order", "There is no such membership change or rolling restart to cancel.");
+  if (request === undefined)
+    return problem("order", "There is no such membership change or rolling restart to cancel.");
   if (
     plannedVoters(
       world,
-      group?.orders.filter(({ partOf }) => partOf !== order.partOf),
+      group?.orders.filter(({ partOf }) => partOf !== request.partOf),
     ).length === 0
   ) {
     return problem(
@@ -92,7 +93,8 @@ function validateCancellation(world: World, order: OperatorRequest | undefined):
     );
   }
   // Without a pending request, the operator would shut this replica down although a log may list it as a member.
-  const newcomer = order.kind === "members" ? order.leaving.find((id) => !group?.haveVoted.includes(id)) : undefined;
+  const newcomer =
+    request.kind === "members" ? request.leaving.find((id) => !group?.haveVoted.includes(id)) : undefined;
   return (
     newcomer &&
     problem("order", `${nameOf(newcomer)} never became a ${memberNoun(world)}, so its removal cannot be cancelled.`)
@@ -134,8 +136,8 @@ export function validateOperatorCommand(world: World, command: OperatorCommand):
 function wakeOperator(state: ClusterState): MembershipGroup {
   const { voters: haveVoted } = committedMembers(state);
   const nextAt = after(state.now, micros(1));
-  const idle = { orders: [], lastOrder: 0, told: "", work: undefined, nextAt: ZERO };
-  state.group ??= { committed: undefined, haveVoted, haveJoined: haveVoted, left: [], ...idle };
+  const emptyGroup = { orders: [], lastOrder: 0, told: "", work: undefined, nextAt: ZERO };
+  state.group ??= { committed: undefined, haveVoted, haveJoined: haveVoted, left: [], ...emptyGroup };
   state.group.nextAt = nextAt;
   return state.group;
 }
@@ -144,11 +146,11 @@ type Change = Pick<MembershipRequest, "joining" | "leaving"> &
   Partial<Pick<MembershipRequest, "learns" | "handOver" | "way">>;
 
 /** Queues a change as one request, or as one request per replica if voters change one at a time. */
-function order(state: ClusterState, group: MembershipGroup, change: Change): void {
+function queueChange(state: ClusterState, group: MembershipGroup, change: Change): void {
   const { rules, membershipChange = "single" } = state.config.cluster;
-  const usual = electsLeader(state.config.cluster) ? membershipChange : "single";
-  const { joining, leaving, handOver = false, way = usual } = change;
-  const learns = change.learns ?? (rules.learnersFirst && way !== "atOnce");
+  const defaultMethod = electsLeader(state.config.cluster) ? membershipChange : "single";
+  const { joining, leaving, handOver = false, way = defaultMethod } = change;
+  const joinsAsLearner = change.learns ?? (rules.learnersFirst && way !== "atOnce");
   // Add before removing, so that a replica that may still recover is not discarded early.
   const steps =
     way === "single"
@@ -158,11 +160,19 @@ function order(state: ClusterState, group: MembershipGroup, change: Change): voi
         ]
       : [{ joining, leaving }];
   const partOf = group.lastOrder + 1;
-  const orders = steps.map(
-    (step, at): MembershipRequest => ({ kind: "members", number: partOf + at, partOf, ...step, way, learns, handOver }),
+  const requests = steps.map(
+    (step, index): MembershipRequest => ({
+      kind: "members",
+      number: partOf + index,
+      partOf,
+      ...step,
+      way,
+      learns: joinsAsLearner,
+      handOver,
+    }),
   );
-  group.lastOrder += orders.length;
-  group.orders = [...group.orders, ...orders];
+  group.lastOrder += requests.length;
+  group.orders = [...group.orders, ...requests];
 }
 
 /**
@@ -170,27 +180,28 @@ function order(state: ClusterState, group: MembershipGroup, change: Change): voi
  * queue.
  */
 function cancelRequests(state: ClusterState, group: MembershipGroup, partOf: number | undefined): void {
-  const over = removeRequests(group, (one) => one.partOf === partOf);
-  for (const one of over) reportWorldEvent(state, state.now, { kind: "orderEnded", order: one, how: "takenBack" });
-  const others = removeRequests(group, () => true);
-  order(state, group, { joining: [], leaving: joiningReplicas(over), way: "single" });
-  group.orders = [...group.orders, ...others];
+  const endedRequests = removeRequests(group, (request) => request.partOf === partOf);
+  for (const request of endedRequests)
+    reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "takenBack" });
+  const cancelledRequests = removeRequests(group, () => true);
+  queueChange(state, group, { joining: [], leaving: joiningReplicas(endedRequests), way: "single" });
+  group.orders = [...group.orders, ...cancelledRequests];
 }
 
 /** Drops all requests, because one replica was forced to form a new cluster. */
 export function dropAllRequests(state: ClusterState): void {
-  for (const one of removeRequests(wakeOperator(state), () => true)) {
-    reportWorldEvent(state, state.now, { kind: "orderEnded", order: one, how: "takenBack" });
+  for (const request of removeRequests(wakeOperator(state), () => true)) {
+    reportWorldEvent(state, state.now, { kind: "orderEnded", order: request, how: "takenBack" });
   }
 }
 
 /** Queues a command's requests, and returns the new replicas to start. */
 export function enqueueOperatorRequests(state: ClusterState, command: OperatorCommand): readonly LifecycleRequest[] {
   const group = wakeOperator(state);
-  const given = state.members.length;
+  const highestId = state.members.length;
   switch (command.kind) {
     case "addReplica":
-      order(state, group, {
+      queueChange(state, group, {
         joining: [addEmptyReplica(state, command.beside)],
         leaving: [],
         ...(command.voter && { learns: false }),
@@ -200,15 +211,15 @@ export function enqueueOperatorRequests(state: ClusterState, command: OperatorCo
     case "replaceReplica": {
       const { kind, replicaId: id, handOver = false } = command;
       const isInRegion = state.config.cluster.regions.some(({ replicas }) => replicas.includes(id));
-      const joining = kind === "removeReplica" ? [] : [addEmptyReplica(state, isInRegion ? id : undefined)];
+      const joiningIds = kind === "removeReplica" ? [] : [addEmptyReplica(state, isInRegion ? id : undefined)];
       const steps = "stepwise" in command ? ({ way: "single", learns: true } as const) : {};
-      order(state, group, { joining, leaving: [id], handOver, ...steps });
+      queueChange(state, group, { joining: joiningIds, leaving: [id], handOver, ...steps });
       break;
     }
     case "changeMembers": {
-      const leaving = plannedVoters(state).filter((id) => !command.voters.includes(id));
-      const joining = unionOf(command.voters).flatMap((id) => (id > given ? [addEmptyReplica(state)] : []));
-      order(state, group, { joining, leaving });
+      const leavingIds = plannedVoters(state).filter((id) => !command.voters.includes(id));
+      const joiningIds = unionOf(command.voters).flatMap((id) => (id > highestId ? [addEmptyReplica(state)] : []));
+      queueChange(state, group, { joining: joiningIds, leaving: leavingIds });
       break;
     }
     case "restartAll": {
@@ -221,7 +232,7 @@ export function enqueueOperatorRequests(state: ClusterState, command: OperatorCo
     case "cancelOrder":
       cancelRequests(state, group, findRequest(state, command.order)?.partOf);
   }
-  return state.members.filter(({ id }) => slotOf(id) >= given).map(({ id }) => ({ kind: "start", id }));
+  return state.members.filter(({ id }) => slotOf(id) >= highestId).map(({ id }) => ({ kind: "start", id }));
 }
 
 function memberNoun({ config }: World): string {

@@ -27,13 +27,13 @@ function answerFrom(replica: AnyReplica): ProbeAnswer {
 
 function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessState[]): ProbeAnswer | undefined {
   if (!isServing(coordinator)) return undefined;
-  const asked = readReplicas(coordinator.config);
+  const readSet = readReplicas(coordinator.config);
   const ids: readonly ReplicaId[] = countedAmong(
     coordinator,
-    asked,
+    readSet,
     peers.filter(isServing).map(({ id }) => id),
   );
-  const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, asked, ids.slice(0, last + 1)));
+  const size = 1 + ids.findIndex((_, last) => hasReadQuorum(coordinator, readSet, ids.slice(0, last + 1)));
   const quorum = peers.filter(({ id }) => ids.includes(id)).slice(0, size);
   if (size <= 1) return quorum[0] && answerFrom(quorum[0]);
   const { confirmNeighbours, conflictRule } = leaderlessConfigOf(coordinator.config);
@@ -41,27 +41,31 @@ function mergeAnswers(coordinator: LeaderlessState, peers: readonly LeaderlessSt
     stores: quorum.map(searchedStoreOf),
     findVersion: (id) => {
       // Tombstones reach the coordinator only if it confirms the items that were found.
-      const known = quorum.flatMap((peer) => getVersions(peer, id)).filter(({ item }) => item || confirmNeighbours);
-      return visibleItems(mergeVersionsByItem(known, conflictRule).get(id) ?? [], conflictRule)[0]?.version;
+      const versions = quorum.flatMap((peer) => getVersions(peer, id)).filter(({ item }) => item || confirmNeighbours);
+      return visibleItems(mergeVersionsByItem(versions, conflictRule).get(id) ?? [], conflictRule)[0]?.version;
     },
   };
 }
 
 /**
- * `reached` are the running replicas that `replica` can reach, including itself. A quorum consists of the replica and
- * its successors, so that the probes of all replicas together ask each one.
+ * `reachableReplicas` are the running ones that `replica` can reach, including itself. A quorum consists of the replica
+ * and its successors, so that the probes of all replicas together ask each one.
  */
-export function probeAnswer(replica: AnyReplica, reached: readonly AnyReplica[], at: Micros): ProbeAnswer | undefined {
-  const start = reached.indexOf(replica);
-  const inTurn = [...reached.slice(start), ...reached.slice(0, start)];
+export function probeAnswer(
+  replica: AnyReplica,
+  reachableReplicas: readonly AnyReplica[],
+  at: Micros,
+): ProbeAnswer | undefined {
+  const start = reachableReplicas.indexOf(replica);
+  const ringOrder = [...reachableReplicas.slice(start), ...reachableReplicas.slice(0, start)];
   if (replica.role === "peer")
     return mergeAnswers(
       replica,
-      inTurn.filter((other) => other.role === "peer"),
+      ringOrder.filter((candidate) => candidate.role === "peer"),
     );
   const source = findAnsweringReplica(
     replica,
-    inTurn.filter((other) => other.role !== "peer"),
+    ringOrder.filter((candidate) => candidate.role !== "peer"),
     at,
   );
   return source && answerFrom(source);

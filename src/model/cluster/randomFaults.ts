@@ -31,32 +31,33 @@ export function nextScheduledFaultAt({ gameDay, group, controllerGroup }: World)
 /** Takes the fault or repair that is due now; undefined if it would change nothing. Schedules the next fault. */
 export function takeScheduledFault(state: World): ScheduledFault | undefined {
   const { gameDay, now } = state;
-  const due = gameDay.repairs[0];
-  if (due !== undefined && due.at <= now) {
+  const dueRepair = gameDay.repairs[0];
+  if (dueRepair !== undefined && dueRepair.at <= now) {
     gameDay.repairs.shift();
     // A backup that has to be skipped is reported, and schedules the next backup.
-    if (due.command.kind === "backup") return due;
-    if (due.ends === undefined) return validateCommand(state, due.command) === undefined ? due : undefined;
-    const found = resolveFaultEnd(state, due.ends, due.command);
-    return "command" in found ? { ...due, command: found.command } : undefined;
+    if (dueRepair.command.kind === "backup") return dueRepair;
+    if (dueRepair.ends === undefined)
+      return validateCommand(state, dueRepair.command) === undefined ? dueRepair : undefined;
+    const resolved = resolveFaultEnd(state, dueRepair.ends, dueRepair.command);
+    return "command" in resolved ? { ...dueRepair, command: resolved.command } : undefined;
   }
   const { plan } = gameDay;
   if (plan === undefined || gameDay.nextAt > now) return undefined;
   gameDay.nextAt = after(now, plan.every);
-  const strike = drawRandomFault(state, plan);
-  if (strike !== undefined) gameDay.struck += 1;
-  return strike;
+  const scheduledFault = drawRandomFault(state, plan);
+  if (scheduledFault !== undefined) gameDay.struck += 1;
+  return scheduledFault;
 }
 
 /**
  * Picks a random running replica for the fault and schedules its recovery. Returns undefined if no replica is eligible.
  */
 function drawRandomFault(state: World, { fault, lasts }: RandomFaultPlan): ScheduledFault | undefined {
-  const open = state.members.filter(
+  const validTargets = state.members.filter(
     ({ id, alive }) => alive && validateCommand(state, { ...fault, replicaId: id }) === undefined,
   );
-  if (open.length === 0) return undefined;
-  const replicaId = open[nextBelow(state.aims.rng, open.length)]?.id;
+  if (validTargets.length === 0) return undefined;
+  const replicaId = validTargets[nextBelow(state.aims.rng, validTargets.length)]?.id;
   if (replicaId === undefined) return undefined;
   state.gameDay.lastFault -= 1;
   const number = state.config.faults === "together" ? undefined : state.gameDay.lastFault;

@@ -82,8 +82,8 @@ export interface ReplicaStartParams {
 }
 
 /** Makes the state of a replica that starts from its disk. Every start has its own stream of random numbers. */
-export function startReplica(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): AnyReplica {
-  const { id, seed, incarnation, at, conditions } = order;
+export function startReplica(params: ReplicaStartParams, config: ClusterConfig, disk: Disk): AnyReplica {
+  const { id, seed, incarnation, at, conditions } = params;
   const rng = rngStream(seed, Stream.replica, id, incarnation);
   const replica = RUNTIMES[kindOfCluster(config)].create(id, config, disk, rng, at, conditions);
   // The run begins with finished indexes.

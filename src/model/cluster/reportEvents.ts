@@ -27,9 +27,9 @@ function emit(state: ClusterState, at: Micros, event: Unnumbered<ClusterEvent>):
   const { facts, observer, monitor } = state;
   facts.last = Math.floor(facts.last) + 1;
   if (observer === undefined && monitor === undefined) return;
-  const numbered = { at, sequence: facts.last, ...event };
-  observer?.fact(numbered);
-  monitor?.fact(numbered, state);
+  const numberedEvent = { at, sequence: facts.last, ...event };
+  observer?.fact(numberedEvent);
+  monitor?.fact(numberedEvent, state);
 }
 
 /** Records a fact about the cluster as a whole. */
@@ -58,16 +58,17 @@ export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: R
     const member = present(state.members[slotOf(replicaId)], "the replica that reports an event");
     recordRebuildChange(state, member, fact.kind === "indexRebuildStarted", at);
   }
-  const ended =
+  const endedRequests =
     state.group === undefined ? undefined : trackMembershipEvent(state.group, replicaId, fact, state.config.cluster);
   emit(state, at, { source: "replica", replicaId, fact });
-  if (ended === undefined) return;
-  const how = fact.kind === "changeDone" ? "done" : "refused";
-  for (const order of ended) reportWorldEvent(state, at, { kind: "orderEnded", order, how });
+  if (endedRequests === undefined) return;
+  const outcome = fact.kind === "changeDone" ? "done" : "refused";
+  for (const request of endedRequests)
+    reportWorldEvent(state, at, { kind: "orderEnded", order: request, how: outcome });
 }
 
 function setOutcome({ writes }: World, requestId: number, outcome: UserWrite["outcome"]): void {
-  const write = writes.find((one) => one.requestId === requestId);
+  const write = writes.find((candidate) => candidate.requestId === requestId);
   if (write !== undefined) write.outcome = outcome;
 }
 

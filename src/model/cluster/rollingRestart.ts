@@ -20,41 +20,44 @@ import { listVoterReach } from "./quorumHealth.ts";
 import { problem } from "./valueChecks.ts";
 
 /** A sharded cluster asks this question itself, about its machines. */
-function wouldStopController({ config, controller, metadata }: ClusterView, stopped: readonly ReplicaId[]): boolean {
-  return config.cluster.shard === undefined && wouldLoseMajority((controller?.placement ?? metadata)?.group, stopped);
+function wouldStopController({ config, controller, metadata }: ClusterView, stoppedIds: readonly ReplicaId[]): boolean {
+  return (
+    config.cluster.shard === undefined && wouldLoseMajority((controller?.placement ?? metadata)?.group, stoppedIds)
+  );
 }
 
 /**
  * True if stopping these voters would cost the quorum because other voters are unavailable. A cluster that loses its
  * quorum even with all other voters available, such as a single replica, gains nothing by waiting.
  */
-export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaId[]): boolean {
+export function wouldLoseQuorum(cluster: ClusterView, stoppedIds: readonly ReplicaId[]): boolean {
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
   const controller = readControllerFacts(cluster);
-  const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
+  const unwritableMembers =
+    config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
   const rules = restartRulesAmong(config, voters, {
     controller: controller && { ...controller, majority: undefined },
     metadata: cluster.metadata,
     excluded: cluster.metadata?.excluded,
   });
-  const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
-  const others = voters.length - stopped.length;
-  if (stopped.length === 0 || others <= 0) return false;
-  if (wouldStopController(cluster, stopped)) return true;
+  const remaining = listVoterReach(cluster, [...stoppedIds, ...unwritableMembers.map(({ id }) => id)]);
+  const remainingCount = voters.length - stoppedIds.length;
+  if (stoppedIds.length === 0 || remainingCount <= 0) return false;
+  if (wouldStopController(cluster, stoppedIds)) return true;
   if (controller !== undefined) {
     const { leader } = controller.assignment;
     // A restarted replica needs the controller to rejoin, and an in-sync replica must be there to take over.
-    const hasTooFew = others < countRequiredReplicas(config, voters.length);
+    const hasTooFew = remainingCount < countRequiredReplicas(config, voters.length);
     return !remaining.some(
       ({ id, reachable }) =>
-        (id === leader || stopped.includes(leader)) &&
+        (id === leader || stoppedIds.includes(leader)) &&
         controller.connected.includes(id) &&
         controller.assignment.inSync.includes(id) &&
-        (hasTooFew ? reachable.length >= others : rules.canFailOver(id, reachable)),
+        (hasTooFew ? reachable.length >= remainingCount : rules.canFailOver(id, reachable)),
     );
   }
-  return !remaining.some(({ id, reachable }) => reachable.length >= others || rules.canFailOver(id, reachable));
+  return !remaining.some(({ id, reachable }) => reachable.length >= remainingCount || rules.canFailOver(id, reachable));
 }
 
 /** With `drain`: true while a write that a restarted replica has missed may still lack its hint. */
@@ -63,37 +66,42 @@ export function isDraining(cluster: ClusterConfig, sinceRestart: Micros): boolea
 }
 
 /** True if stopping these replicas would stop the whole in-sync set, which a leadership transfer can prevent. */
-export function mustTransferFirst(cluster: ClusterView, stopped: readonly ReplicaId[]): boolean {
+export function mustTransferFirst(cluster: ClusterView, stoppedIds: readonly ReplicaId[]): boolean {
   const controller = readControllerFacts(cluster);
-  if (controller === undefined || wouldStopController(cluster, stopped)) return false;
-  const others = committedMembers(cluster).voters.length - stopped.length;
+  if (controller === undefined || wouldStopController(cluster, stoppedIds)) return false;
+  const remainingCount = committedMembers(cluster).voters.length - stoppedIds.length;
   // No transfer helps if the successor would hear too few followers.
-  if (listVoterReach(cluster, stopped).length < Math.min(others, minFollowersOf(cluster.config.cluster) + 1))
+  if (listVoterReach(cluster, stoppedIds).length < Math.min(remainingCount, minFollowersOf(cluster.config.cluster) + 1))
     return false;
   const { leader, inSync } = controller.assignment;
   const canTakeOver = listVoterReach(cluster).some(
-    ({ id, reachable }) => !stopped.includes(id) && reachable.includes(leader) && controller.connected.includes(id),
+    ({ id, reachable }) => !stoppedIds.includes(id) && reachable.includes(leader) && controller.connected.includes(id),
   );
   return (
     canTakeOver &&
     controller.connected.includes(leader) &&
-    stopped.includes(leader) &&
-    inSync.every((id) => stopped.includes(id))
+    stoppedIds.includes(leader) &&
+    inSync.every((id) => stoppedIds.includes(id))
   );
 }
 
 /** True if the cluster has a controller, and a transfer to this replica would only hold up writes. */
 export function cannotBeAppointed(cluster: ClusterView, id: ReplicaId): boolean {
   if (cluster.controller === undefined) return false;
-  const isAble = cluster.members.some((one) => one.id === id && !one.conditions.paused && canStoreWrites(one));
+  const isAble = cluster.members.some(
+    (member) => member.id === id && !member.conditions.paused && canStoreWrites(member),
+  );
   return !isAble || lacksController(cluster, id);
 }
 
-/** The warning for a rolling restart that timed out. `skipped` names the replicas or machines that it never reached. */
-export function describeAbandonedRestart(reason: string, skipped: readonly string[]): CommandProblem {
+/**
+ * The warning for a rolling restart that timed out. `skippedNames` lists the replicas or machines that it never
+ * reached.
+ */
+export function describeAbandonedRestart(reason: string, skippedNames: readonly string[]): CommandProblem {
   const summary = `The rolling restart gave up after waiting ${toSeconds(ROLLING_RESTART_TIMEOUT)} s, because ${reason}.`;
-  const rest = skipped.length === 0 ? "" : ` It did not restart ${formatList(skipped)}.`;
-  return { ...problem("caughtUp", `${summary}${rest}`), isLate: true };
+  const skippedText = skippedNames.length === 0 ? "" : ` It did not restart ${formatList(skippedNames)}.`;
+  return { ...problem("caughtUp", `${summary}${skippedText}`), isLate: true };
 }
 
 export function describeSkippedReplicas(names: readonly string[]): CommandProblem {

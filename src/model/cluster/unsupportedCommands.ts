@@ -40,30 +40,30 @@ type CommandOfKind<Kind extends Command["kind"]> = Extract<Command, { kind: Kind
 
 /** The problem if quorums count only the coordinator's region, and a region has fewer replicas than W or R. */
 function validateRegionalQuorums(cluster: ClusterConfig): Problem {
-  const small = tooSmallRegion(cluster);
-  if (small === undefined) return undefined;
-  const has = small.replicas.length === 1 ? "one replica" : `${small.replicas.length} replicas`;
+  const smallRegion = tooSmallRegion(cluster);
+  if (smallRegion === undefined) return undefined;
+  const sizeText = smallRegion.replicas.length === 1 ? "one replica" : `${smallRegion.replicas.length} replicas`;
   return problem(
     "quorumOf",
-    `The region ${quoteIfAmbiguous(small.name)} has ${has}. With regional quorums, W and R cannot exceed that number.`,
+    `The region ${quoteIfAmbiguous(smallRegion.name)} has ${sizeText}. With regional quorums, W and R cannot exceed that number.`,
   );
 }
 
 function validateQuorums({ cluster }: RunConfig, { writeQuorum, readQuorum }: CommandOfKind<"setQuorum">): Problem {
   const { replicaCount } = cluster;
-  const fits = (value: number) => Number.isInteger(value) && value >= 1 && value <= replicaCount;
-  if (!fits(writeQuorum)) return problem("writeQuorum", `W must be a whole number from 1 to ${replicaCount}.`);
-  if (!fits(readQuorum)) return problem("readQuorum", `R must be a whole number from 1 to ${replicaCount}.`);
+  const isInRange = (value: number) => Number.isInteger(value) && value >= 1 && value <= replicaCount;
+  if (!isInRange(writeQuorum)) return problem("writeQuorum", `W must be a whole number from 1 to ${replicaCount}.`);
+  if (!isInRange(readQuorum)) return problem("readQuorum", `R must be a whole number from 1 to ${replicaCount}.`);
   return validateRegionalQuorums({ ...cluster, writeQuorum, readQuorum });
 }
 
 function validateTimings(command: CommandOfKind<"setTimings">): Problem {
   const { electionTimeout, heartbeatInterval } = command;
-  const wrong =
+  const invalidity =
     checkDurationRange("electionTimeoutMin", "The election timeout", electionTimeout.min, LIMITS.timing) ??
     checkDurationRange("electionTimeoutMax", "The election timeout", electionTimeout.max, LIMITS.timing) ??
     checkDurationRange("heartbeatInterval", "The heartbeat interval", heartbeatInterval, LIMITS.timing);
-  if (wrong !== undefined) return wrong;
+  if (invalidity !== undefined) return invalidity;
   if (electionTimeout.max < electionTimeout.min) {
     return problem("electionTimeoutMax", "The longest election timeout must not be below the shortest.");
   }

@@ -34,10 +34,10 @@ function validateLink(state: World, from: Address, to: Address): Problem {
 }
 
 function validatePartition(state: World, groups: readonly (readonly Address[])[]): Problem {
-  const seen = new Set<Address>();
+  const seenAddresses = new Set<Address>();
   for (const member of groups.flat()) {
-    if (seen.has(member)) return problem("groups", `${nameOf(member)} is in two groups.`);
-    seen.add(member);
+    if (seenAddresses.has(member)) return problem("groups", `${nameOf(member)} is in two groups.`);
+    seenAddresses.add(member);
     const isMember = isControllerMember(member) && state.controller !== undefined;
     const unknown = isMember ? undefined : checkAddress(state, "groups", member);
     if (unknown !== undefined) return unknown;
@@ -57,8 +57,8 @@ function validateWrite(state: World, draft: WriteDraft): Problem {
       : problem("id", `There is no acknowledged item “${draft.id}” to delete.`);
   }
   if (draft.values.length === 0) return missingItemProblem(draft.id);
-  const wrong = validateUserVector(state, draft.values);
-  return wrong === undefined ? undefined : problem("vector", wrong);
+  const invalidity = validateUserVector(state, draft.values);
+  return invalidity === undefined ? undefined : problem("vector", invalidity);
 }
 
 function validateRetry(state: World, requestId: RequestId): Problem {
@@ -71,13 +71,13 @@ function validateRetry(state: World, requestId: RequestId): Problem {
 
 /** Suggests a client count for each region that has no client. Client n is placed with replica n. */
 function describeRegionsWithoutClients({ config: { cluster, workload } }: World): string {
-  const words = cluster.regions.flatMap(({ name, replicas }) => {
+  const regionTexts = cluster.regions.flatMap(({ name, replicas }) => {
     const first = Math.min(...replicas);
     return first <= workload.clients
       ? []
       : [` Region ${name} has no client. Set “clients” to ${first} or more to place c${first} there.`];
   });
-  return words.join("");
+  return regionTexts.join("");
 }
 
 function validateReembed(state: World, { clients }: Extract<Command, { kind: "reembed" }>): Problem {
@@ -100,13 +100,15 @@ function validateReembed(state: World, { clients }: Extract<Command, { kind: "re
 
 function validateSearch(state: World, { client, values, missing }: Extract<Command, { kind: "search" }>): Problem {
   if (missing !== undefined) return missingItemProblem(missing);
-  const wrong = validateUserVector(state, values);
-  return checkAddress(state, "client", client) ?? (wrong === undefined ? undefined : problem("vector", wrong));
+  const invalidity = validateUserVector(state, values);
+  return (
+    checkAddress(state, "client", client) ?? (invalidity === undefined ? undefined : problem("vector", invalidity))
+  );
 }
 
 function validateIndexedReplicas(state: World, { index }: Extract<Command, { kind: "setSearchIndex" }>): Problem {
   if (index === undefined || index.replicas === "all") return undefined;
-  return index.replicas.map((id) => checkAddress(state, "replicas", id)).find((wrong) => wrong !== undefined);
+  return index.replicas.map((id) => checkAddress(state, "replicas", id)).find((invalidity) => invalidity !== undefined);
 }
 
 /** Checks the client of a write or read, and the replica that the client is told to ask first. */

@@ -38,7 +38,7 @@ function validateLatency(model: LatencyModel): Problem {
 }
 
 function validateLatencies(models: readonly LatencyModel[]): Problem {
-  return models.map(validateLatency).find((wrong) => wrong !== undefined);
+  return models.map(validateLatency).find((invalidity) => invalidity !== undefined);
 }
 
 function validateProbability(field: string, label: string, value: number): Problem {

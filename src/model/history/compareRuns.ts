@@ -29,26 +29,26 @@ import { createRun } from "./replay.ts";
 /** Shows a computed run at any time: replays the run from a checkpoint, or from the time that was shown last. */
 class RunViewer {
   readonly #timeline: Timeline;
-  #held: Run | undefined;
+  #cachedRun: Run | undefined;
 
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
   }
 
-  picture(at: Micros, order: ComparedSpan, runId: number, { playing, rate }: ComparisonPlayback): Frame {
+  picture(at: Micros, span: ComparedSpan, runId: number, { playing, rate }: ComparisonPlayback): Frame {
     // The checkpoint at the start of the span precedes that instant's events. One microsecond later, they have
     // happened.
-    const way = this.#timeline.replayTo(later(at, after(order.from, micros(1))), this.#held);
-    monitorOf(way.run.state).endWaiting();
-    way.advance();
-    this.#held = way.run;
-    const frame = buildFrame(way.run.state, {
+    const replay = this.#timeline.replayTo(later(at, after(span.from, micros(1))), this.#cachedRun);
+    monitorOf(replay.run.state).endWaiting();
+    replay.advance();
+    this.#cachedRun = replay.run;
+    const frame = buildFrame(replay.run.state, {
       runId,
       playing,
       playbackRate: rate,
       reachedRate: playing ? rate : 0,
       failure: undefined,
-      travelled: { end: order.to, branch: 0, fact: 0 },
+      travelled: { end: span.to, branch: 0, fact: 0 },
     });
     // The small view of a compared run needs no events or receipts, so avoid sending their embeddings to another
     // thread.
@@ -68,27 +68,27 @@ interface RunInProgress {
 }
 
 export class RunComparer {
-  #order: ComparisonRequest;
+  #request: ComparisonRequest;
   readonly #datasetByName: (name: DatasetName) => DatasetContent;
   readonly #baseline: BaselineReplay | undefined;
   #candidates: readonly ComparisonCandidate[] | undefined;
-  readonly #computed = new Map<string, FinishedRun>();
+  readonly #finishedRuns = new Map<string, FinishedRun>();
   #current: RunInProgress | undefined;
   /** Virtual microseconds computed before the current columns were chosen. They do not count towards progress. */
   #progressOffset = 0;
 
   /** Begins a comparison with nothing computed. The span must not be empty. */
-  constructor(order: ComparisonRequest, datasetByName: (name: DatasetName) => DatasetContent) {
-    this.#order = order;
+  constructor(request: ComparisonRequest, datasetByName: (name: DatasetName) => DatasetContent) {
+    this.#request = request;
     this.#datasetByName = datasetByName;
-    if (order.kind === "runs") {
-      this.#candidates = order.runs.map((run, position) => ({
+    if (request.kind === "runs") {
+      this.#candidates = request.runs.map((run, position) => ({
         ...run,
         key: String(position),
         was: [],
         startsHere: false,
       }));
-    } else this.#baseline = new BaselineReplay(order.inputs, this.#dataset(order.inputs), order);
+    } else this.#baseline = new BaselineReplay(request.inputs, this.#dataset(request.inputs), request);
   }
 
   /** Progress since the current columns were chosen: the computed share of the remaining virtual time, from 0 to 1. */
@@ -99,67 +99,69 @@ export class RunComparer {
 
   /** All compared runs with their measured numbers; undefined until the last run is computed. */
   get result(): readonly ComparedRun[] | undefined {
-    const runs = (this.#candidates ?? []).flatMap(({ key }) => this.#computed.get(key)?.run ?? []);
+    const runs = (this.#candidates ?? []).flatMap(({ key }) => this.#finishedRuns.get(key)?.run ?? []);
     return runs.length > 0 && runs.length === this.#candidates?.length ? runs : undefined;
   }
 
   /** Changes the columns, and keeps the runs of columns that stay. Returns each column's run, or undefined. */
   choose(columns: readonly ComparedSettings[]): PerColumn<ComparedRun> {
-    const order = this.#order;
-    if (order.kind !== "settings") throw new InvariantError("these runs have no settings to choose");
-    this.#order = { ...order, columns };
+    const request = this.#request;
+    if (request.kind !== "settings") throw new InvariantError("these runs have no settings to choose");
+    this.#request = { ...request, columns };
     if (this.#candidates !== undefined) this.#candidates = this.#columns();
-    const wanted = new Set(columns.map(runKeyOf));
-    for (const key of this.#computed.keys()) if (!wanted.has(key)) this.#computed.delete(key);
-    if (this.#current !== undefined && !wanted.has(this.#current.key)) this.#current = undefined;
+    const wantedKeys = new Set(columns.map(runKeyOf));
+    for (const key of this.#finishedRuns.keys()) if (!wantedKeys.has(key)) this.#finishedRuns.delete(key);
+    if (this.#current !== undefined && !wantedKeys.has(this.#current.key)) this.#current = undefined;
     this.#progressOffset = this.#progress().done;
-    return columns.map((column) => this.#computed.get(runKeyOf(column))?.run);
+    return columns.map((column) => this.#finishedRuns.get(runKeyOf(column))?.run);
   }
 
-  /** Computes the runs until `enough`, called every few events, returns true. Returns true once all runs are done. */
-  advance(enough: () => boolean = () => false): boolean {
+  /**
+   * Computes the runs until `shouldPause`, called every few events, returns true. Returns true once all runs are done.
+   */
+  advance(shouldPause: () => boolean = () => false): boolean {
     if (this.#baseline !== undefined && this.#candidates === undefined) {
-      if (!this.#baseline.advance(enough)) return false;
+      if (!this.#baseline.advance(shouldPause)) return false;
       this.#candidates = this.#columns();
     }
     for (;;) {
-      const candidate = this.#candidates?.find(({ key }) => !this.#computed.has(key));
+      const candidate = this.#candidates?.find(({ key }) => !this.#finishedRuns.has(key));
       if (candidate === undefined) return true;
       this.#current ??= this.#begin(candidate);
       const { key, measured, timeline } = this.#current;
-      if (!measured.advance(enough)) return false;
-      this.#computed.set(key, { run: measured.result(), shown: new RunViewer(timeline) });
+      if (!measured.advance(shouldPause)) return false;
+      this.#finishedRuns.set(key, { run: measured.result(), shown: new RunViewer(timeline) });
       this.#current = undefined;
     }
   }
 
   /** Frames of all compared runs at time `at`; undefined for a run that is not computed yet. */
-  pictures(at: Micros, motion: ComparisonPlayback): PerColumn<Frame> {
+  pictures(at: Micros, playback: ComparisonPlayback): PerColumn<Frame> {
     return (this.#candidates ?? []).map(({ key }, position) =>
-      this.#computed.get(key)?.shown.picture(at, this.#order, position + 1, motion),
+      this.#finishedRuns.get(key)?.shown.picture(at, this.#request, position + 1, playback),
     );
   }
 
   /** Virtual time that the runs of the current columns need in all, and the part of it that is computed. */
   #progress(): { readonly done: number; readonly all: number } {
-    const { to } = this.#order;
+    const { to } = this.#request;
     const { reached, end } = this.#baseline?.progress ?? { reached: ZERO, end: ZERO };
-    let [done, all]: [number, number] = [reached, end];
+    let [completed, total]: [number, number] = [reached, end];
     for (const [key, start] of this.#starts()) {
-      const whole = between(start, to);
-      all += whole;
-      if (this.#computed.has(key)) done += whole;
-      else if (this.#current?.key === key) done += between(start, this.#current.measured.now);
+      const duration = between(start, to);
+      total += duration;
+      if (this.#finishedRuns.has(key)) completed += duration;
+      else if (this.#current?.key === key) completed += between(start, this.#current.measured.now);
     }
-    return { done, all };
+    return { done: completed, all: total };
   }
 
   #starts(): ReadonlyMap<string, Micros> {
-    const order = this.#order;
-    return order.kind === "runs"
-      ? new Map(order.runs.map((_, position) => [String(position), ZERO]))
+    const request = this.#request;
+    return request.kind === "runs"
+      ? new Map(request.runs.map((_, position) => [String(position), ZERO]))
       : new Map(
-          order.columns.map((column) => [runKeyOf(column), startsFromOpenRun(order, column) ? order.from : ZERO]),
+          request.columns.map((column) => [runKeyOf(column), startsFromOpenRun(request, column) ? request.from : ZERO]),
         );
   }
 
@@ -168,11 +170,11 @@ export class RunComparer {
   }
 
   #columns(): readonly ComparisonCandidate[] {
-    const order = this.#order;
-    if (order.kind !== "settings") return [];
+    const request = this.#request;
+    if (request.kind !== "settings") return [];
     const { aimed, departure } = present(this.#baseline, "the run that goes ahead");
     const { state } = present(departure, "the run at the beginning of the span").run;
-    return candidateRuns(order, aimed, state.commands.length, currentClusterConfig(state));
+    return candidateRuns(request, aimed, state.commands.length, currentClusterConfig(state));
   }
 
   #begin({ key, name, inputs, was, startsHere: isCopy }: ComparisonCandidate): RunInProgress {
@@ -181,7 +183,7 @@ export class RunComparer {
     const { run, meter } = isCopy
       ? this.#forkAtSpanStart(dataset)
       : { run: createRun(inputs, dataset, MINIMAL_MONITORING), meter: undefined };
-    const { from, to } = this.#order;
+    const { from, to } = this.#request;
     const span = { from, to: later(from, to) };
     return { key, timeline, measured: new MeasuredRun({ name, inputs, was, span, run, meter, timeline }) };
   }

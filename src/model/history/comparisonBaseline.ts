@@ -28,7 +28,7 @@ export class BaselineReplay {
   readonly #span: ComparedSpan;
   readonly #meter: RunMeter;
   readonly #finder: CommandRetargeter;
-  readonly #aimed: RewrittenCommand[] = [];
+  readonly #rewrittenCommands: RewrittenCommand[] = [];
   #departure: ComparisonStart | undefined;
 
   constructor(inputs: RunInputs, dataset: DatasetContent, span: ComparedSpan) {
@@ -49,7 +49,7 @@ export class BaselineReplay {
 
   /** The commands that the run has taken so far, in the form for other runs. */
   get aimed(): readonly RewrittenCommand[] {
-    return this.#aimed;
+    return this.#rewrittenCommands;
   }
 
   /** Copy of the run at the beginning of the span, after all commands at that instant; undefined until it is there. */
@@ -57,18 +57,20 @@ export class BaselineReplay {
     return this.#departure;
   }
 
-  /** Computes the run until all commands are taken, or until `enough` returns true. Returns true if all are taken. */
-  advance(enough: () => boolean): boolean {
+  /**
+   * Computes the run until all commands are taken, or until `shouldPause` returns true. Returns true if all are taken.
+   */
+  advance(shouldPause: () => boolean): boolean {
     const { from } = this.#span;
-    const look = everyFewEvents(enough);
+    const isPauseDue = everyFewEvents(shouldPause);
     for (;;) {
-      const next = this.#commands[this.#aimed.length];
-      const leaves = this.#departure === undefined && (next === undefined || next.at > from);
-      if (next === undefined && !leaves) return true;
-      const goal = leaves ? from : (next?.at ?? from);
-      if (!runWithIndexes(this.#run, goal, look)) return false;
-      if (leaves) this.#depart();
-      else if (next !== undefined) this.#take(next);
+      const next = this.#commands[this.#rewrittenCommands.length];
+      const departsHere = this.#departure === undefined && (next === undefined || next.at > from);
+      if (next === undefined && !departsHere) return true;
+      const goal = departsHere ? from : (next?.at ?? from);
+      if (!runWithIndexes(this.#run, goal, isPauseDue)) return false;
+      if (departsHere) this.#depart();
+      else if (next !== undefined) this.#applyCommand(next);
     }
   }
 
@@ -78,10 +80,10 @@ export class BaselineReplay {
   }
 
   /** Gives the run a command in the form for other runs, so that copies of this run also find "the same" replica. */
-  #take(given: TimedCommand): void {
+  #applyCommand(original: TimedCommand): void {
     const { state } = this.#run;
-    const timed = this.#finder.aim(state, given);
+    const timed = this.#finder.aim(state, original);
     this.#run.take(timed);
-    this.#aimed.push({ timed, was: replicaHitBy(state, timed.command) });
+    this.#rewrittenCommands.push({ timed, was: replicaHitBy(state, timed.command) });
   }
 }

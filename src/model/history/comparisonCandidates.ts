@@ -36,7 +36,7 @@ interface ClusterTypeHooks {
   /** The settings of a column that have an effect in its cluster type. */
   readonly telling: (column: ComparedSettings) => Partial<ComparedSettings>;
   /** The form in which the column's run takes a command of an open run of the same kind. */
-  readonly given: (aimed: RewrittenCommand) => TimedCommand;
+  readonly given: (rewritten: RewrittenCommand) => TimedCommand;
 }
 
 const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
@@ -86,61 +86,61 @@ function hasOtherClusterType({ inputs }: SettingsComparisonRequest, column: Comp
 }
 
 function convertForColumn(column: ComparedSettings, config: RunConfig, commands: readonly TimedCommand[]): RunConfig {
-  const converted = convertConfig(column.mode, config, commands);
-  return hasController(column) ? converted : removeController(converted);
+  const convertedConfig = convertConfig(column.mode, config, commands);
+  return hasController(column) ? convertedConfig : removeController(convertedConfig);
 }
 
 function dropControllerCommands(candidate: ComparisonCandidate): ComparisonCandidate {
   const commands = removeControllerFromCommands(candidate.inputs.commands);
   return {
     ...candidate,
-    inputs: { ...candidate.inputs, commands: commands.filter((timed) => timed !== undefined) },
+    inputs: { ...candidate.inputs, commands: commands.filter((timedCommand) => timedCommand !== undefined) },
     was: candidate.was.filter((_, position) => commands[position] !== undefined),
   };
 }
 
 /** True if the run of `column` begins with a copy of the open run, and not at virtual time 0. */
-export function startsFromOpenRun(order: SettingsComparisonRequest, column: ComparedSettings): boolean {
-  return order.since === "here" && !hasOtherClusterType(order, column);
+export function startsFromOpenRun(request: SettingsComparisonRequest, column: ComparedSettings): boolean {
+  return request.since === "here" && !hasOtherClusterType(request, column);
 }
 
 function adaptCommand(
-  order: SettingsComparisonRequest,
+  request: SettingsComparisonRequest,
   column: ComparedSettings,
-  aimed: RewrittenCommand,
+  rewritten: RewrittenCommand,
 ): TimedCommand {
-  return hasOtherClusterType(order, column)
-    ? withResolvedTarget(aimed)
-    : HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].given(aimed);
+  return hasOtherClusterType(request, column)
+    ? withResolvedTarget(rewritten)
+    : HOOKS_BY_CLUSTER_TYPE[kindOfCluster(column)].given(rewritten);
 }
 
 /**
- * The run that adopts the column's settings at the start of the span, after `taken` commands. If the cluster type
- * differs, those commands are converted.
+ * The run that adopts the column's settings at the start of the span, after `appliedCount` commands. If the cluster
+ * type differs, those commands are converted.
  */
 function candidateFromSpanStart(
-  order: SettingsComparisonRequest,
-  aimed: readonly RewrittenCommand[],
-  taken: number,
+  request: SettingsComparisonRequest,
+  rewrittenCommands: readonly RewrittenCommand[],
+  appliedCount: number,
   inForce: ClusterConfig,
   column: ComparedSettings,
 ): ComparisonCandidate {
-  const { inputs, from } = order;
-  const given = (rewritten: RewrittenCommand) => adaptCommand(order, column, rewritten);
-  const isConverted = hasOtherClusterType(order, column);
-  const earlier = aimed.slice(0, taken);
-  const before = isConverted ? earlier.map(given) : earlier.map(({ timed }) => timed);
-  const behind = aimed.slice(taken).filter(({ timed }) => !changesComparedSetting(timed));
-  const config = isConverted ? convertForColumn(column, inputs.config, before) : inputs.config;
-  const reached = isConverted
+  const { inputs, from } = request;
+  const adapt = (rewritten: RewrittenCommand) => adaptCommand(request, column, rewritten);
+  const isConverted = hasOtherClusterType(request, column);
+  const earlierCommands = rewrittenCommands.slice(0, appliedCount);
+  const commandsBefore = isConverted ? earlierCommands.map(adapt) : earlierCommands.map(({ timed }) => timed);
+  const laterCommands = rewrittenCommands.slice(appliedCount).filter(({ timed }) => !changesComparedSetting(timed));
+  const config = isConverted ? convertForColumn(column, inputs.config, commandsBefore) : inputs.config;
+  const clusterAtStart = isConverted
     ? clusterOfSize(
-        before.reduce((now, { command }) => configAfterCommand(now, command), config).cluster,
+        commandsBefore.reduce((current, { command }) => configAfterCommand(current, command), config).cluster,
         inForce.replicaCount,
       )
     : inForce;
   const choices: readonly Command[] = [
     ...(isConverted ? [] : [{ kind: "setMode", mode: column.mode } as const]),
-    ...settingCommandsFor(column, reached),
+    ...settingCommandsFor(column, clusterAtStart),
   ];
   return {
     key: runKeyOf(column),
@@ -148,12 +148,12 @@ function candidateFromSpanStart(
     inputs: {
       ...inputs,
       config,
-      commands: [...before, ...choices.map((command) => ({ at: from, command })), ...behind.map(given)],
+      commands: [...commandsBefore, ...choices.map((command) => ({ at: from, command })), ...laterCommands.map(adapt)],
     },
     was: [
-      ...earlier.map(({ was }) => (isConverted ? was : undefined)),
+      ...earlierCommands.map(({ was }) => (isConverted ? was : undefined)),
       ...choices.map(() => undefined),
-      ...behind.map(({ was }) => was),
+      ...laterCommands.map(({ was }) => was),
     ],
     startsHere: !isConverted,
   };
@@ -161,41 +161,41 @@ function candidateFromSpanStart(
 
 /** The run under the settings of `column` from virtual time 0 on. */
 function candidateFromRunStart(
-  order: SettingsComparisonRequest,
-  aimed: readonly RewrittenCommand[],
+  request: SettingsComparisonRequest,
+  rewrittenCommands: readonly RewrittenCommand[],
   column: ComparedSettings,
 ): ComparisonCandidate {
-  const { inputs } = order;
+  const { inputs } = request;
   const { config } = inputs;
-  const kept = aimed.filter(({ timed }) => !changesComparedSetting(timed));
+  const keptCommands = rewrittenCommands.filter(({ timed }) => !changesComparedSetting(timed));
   return {
     key: runKeyOf(column),
     name: column.mode,
     inputs: {
       ...inputs,
       config: convertForColumn(column, { ...config, cluster: { ...config.cluster, ...effectiveSettings(column) } }, []),
-      commands: kept.map((rewritten) => adaptCommand(order, column, rewritten)),
+      commands: keptCommands.map((rewritten) => adaptCommand(request, column, rewritten)),
     },
-    was: kept.map(({ was }) => was),
+    was: keptCommands.map(({ was }) => was),
     startsHere: false,
   };
 }
 
 /**
- * The runs of all columns of a comparison. `aimed` are the open run's commands. At the beginning of the span, that run
- * has taken `taken` of them and has the settings `inForce`.
+ * The runs of all columns of a comparison. `rewrittenCommands` are the open run's commands. At the beginning of the
+ * span, that run has taken `appliedCount` of them and has the settings `inForce`.
  */
 export function candidateRuns(
-  order: SettingsComparisonRequest,
-  aimed: readonly RewrittenCommand[],
-  taken: number,
+  request: SettingsComparisonRequest,
+  rewrittenCommands: readonly RewrittenCommand[],
+  appliedCount: number,
   inForce: ClusterConfig,
 ): readonly ComparisonCandidate[] {
-  return order.columns.map((column) => {
+  return request.columns.map((column) => {
     const candidate =
-      order.since === "here"
-        ? candidateFromSpanStart(order, aimed, taken, inForce, column)
-        : candidateFromRunStart(order, aimed, column);
+      request.since === "here"
+        ? candidateFromSpanStart(request, rewrittenCommands, appliedCount, inForce, column)
+        : candidateFromRunStart(request, rewrittenCommands, column);
     return hasController(column) ? candidate : dropControllerCommands(candidate);
   });
 }

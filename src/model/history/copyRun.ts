@@ -32,7 +32,7 @@ const IMMUTABLE_MARKER_FIELDS = [
 
 /** True if the object `value` never changes after it was made. */
 export function isImmutable(value: object): boolean {
-  for (const mark of IMMUTABLE_MARKER_FIELDS) if (mark in value) return true;
+  for (const field of IMMUTABLE_MARKER_FIELDS) if (field in value) return true;
   // Versions of items and snapshots of a log never change either.
   return ("logIndex" in value && "term" in value) || ("lastIncludedIndex" in value && "requests" in value);
 }
@@ -55,9 +55,9 @@ function isEmbedding(value: object): value is Embedding {
   return "digestLow" in value;
 }
 
-function commandKey(timed: TimedCommand): string {
+function commandKey(timedCommand: TimedCommand): string {
   const hash = createHash();
-  feedTimed(hash, timed);
+  feedTimed(hash, timedCommand);
   return hashText(hash);
 }
 
@@ -76,12 +76,12 @@ export const PACK_RULES: PackRules = {
   isUnique: (value) => "appendedAt" in value,
 };
 
-function isClusterSnapshot(standing: RunSnapshot): standing is ClusterSnapshot {
-  return "state" in standing;
+function isClusterSnapshot(snapshot: RunSnapshot): snapshot is ClusterSnapshot {
+  return "state" in snapshot;
 }
 
-/** Resumes a run from `standing`, and takes ownership of that state. */
-export function resumeFromSnapshot(standing: RunSnapshot, dataset: DatasetContent): Run {
-  if (!isClusterSnapshot(standing)) return getShardedFactory().goOn(standing, dataset);
-  return new InlineRun(standing.state.config, dataset, "event", undefined, standing);
+/** Resumes a run from `snapshot`, and takes ownership of that state. */
+export function resumeFromSnapshot(snapshot: RunSnapshot, dataset: DatasetContent): Run {
+  if (!isClusterSnapshot(snapshot)) return getShardedFactory().goOn(snapshot, dataset);
+  return new InlineRun(snapshot.state.config, dataset, "event", undefined, snapshot);
 }

@@ -15,27 +15,27 @@ export class DeferredWorkTracker {
 
   constructor({ inbox, deferred }: Queues = { inbox: [], deferred: [] }) {
     this.#inbox = inbox.map(() => undefined);
-    this.#deferred = deferred.map((kept) => ({ kept, event: undefined }));
+    this.#deferred = deferred.map((work) => ({ kept: work, event: undefined }));
   }
 
   /** Notes that the replica has processed `event`. Returns the earlier event whose work it finishes, or undefined. */
   note(event: EventId, timer: TimerKind | undefined, { inbox, deferred }: Queues): EventId | undefined {
-    const finished = this.#finished(timer);
+    const finishedEvent = this.#finishedEventOf(timer);
     if (timer === undefined && inbox.length > this.#inbox.length) this.#inbox.push(event);
     while (this.#inbox.length > inbox.length) this.#inbox.shift();
     // Effects that have to wait once more still belong to the event that caused them.
-    const begun = timer === "work" || timer === "release" ? finished : event;
-    const before = this.#deferred;
+    const startEvent = timer === "work" || timer === "release" ? finishedEvent : event;
+    const previous = this.#deferred;
     // After a pause the replica keeps new objects for the same effects, in the same order.
-    const isAnew = before.length === deferred.length;
-    this.#deferred = deferred.map((kept, place) => {
-      const known = before.find((other) => other.kept === kept) ?? (isAnew ? before[place] : undefined);
-      return { kept, event: known === undefined ? begun : known.event };
+    const isAnew = previous.length === deferred.length;
+    this.#deferred = deferred.map((work, index) => {
+      const existing = previous.find((entry) => entry.kept === work) ?? (isAnew ? previous[index] : undefined);
+      return { kept: work, event: existing === undefined ? startEvent : existing.event };
     });
-    return finished;
+    return finishedEvent;
   }
 
-  #finished(timer: TimerKind | undefined): EventId | undefined {
+  #finishedEventOf(timer: TimerKind | undefined): EventId | undefined {
     if (timer === "work") return this.#inbox.shift();
     return timer === "release" ? this.#deferred.shift()?.event : undefined;
   }

@@ -25,8 +25,8 @@ export function contentOf<Kind extends MessageSummary["kind"]>(
   kind: Kind,
 ): Extract<MessageSummary, { readonly kind: Kind }> | undefined {
   const content = message?.content;
-  const isIt = (known: MessageSummary): known is Extract<MessageSummary, { readonly kind: Kind }> =>
-    known.kind === kind;
+  const isIt = (summary: MessageSummary): summary is Extract<MessageSummary, { readonly kind: Kind }> =>
+    summary.kind === kind;
   return content !== undefined && isIt(content) ? content : undefined;
 }
 
@@ -43,15 +43,15 @@ export function factOf<Kind extends ClusterEvent["fact"]["kind"]>(
 export class ChronicleIndex {
   readonly chronicle: WrittenChronicle;
   readonly #events = new Map<EventId, ChronicleEvent>();
-  readonly #places = new Map<EventId, number>();
+  readonly #indexById = new Map<EventId, number>();
   readonly #messages = new Map<number, ChronicleMessage>();
   readonly #lines = new Map<Address, ChronicleEvent[]>();
 
   constructor(chronicle: WrittenChronicle) {
     this.chronicle = chronicle;
-    for (const [place, event] of chronicle.events.entries()) {
+    for (const [index, event] of chronicle.events.entries()) {
       this.#events.set(event.id, event);
-      this.#places.set(event.id, place);
+      this.#indexById.set(event.id, index);
       if (event.who === undefined) continue;
       const line = this.#lines.get(event.who);
       if (line === undefined) this.#lines.set(event.who, [event]);
@@ -69,27 +69,27 @@ export class ChronicleIndex {
     return id === undefined ? undefined : this.#events.get(id);
   }
 
-  message(flight: number | undefined): ChronicleMessage | undefined {
-    return flight === undefined ? undefined : this.#messages.get(flight);
+  message(messageId: number | undefined): ChronicleMessage | undefined {
+    return messageId === undefined ? undefined : this.#messages.get(messageId);
   }
 
   /** True if the event `a` happened before the event `b`. */
   isBefore(a: ChronicleEvent, b: ChronicleEvent): boolean {
-    return (this.#places.get(a.id) ?? 0) < (this.#places.get(b.id) ?? 0);
+    return (this.#indexById.get(a.id) ?? 0) < (this.#indexById.get(b.id) ?? 0);
   }
 
   /**
-   * The last event of the replica or client `who` for which `holds` returns true: before `than` if that is an event, up
-   * to and including `than` if that is a point in time.
+   * The last event of the replica or client `address` for which `predicate` returns true: before `limit` if that is an
+   * event, up to and including `limit` if that is a point in time.
    */
   last(
-    who: Address,
-    than: ChronicleEvent | Micros,
-    holds: (event: ChronicleEvent) => boolean,
+    address: Address,
+    limit: ChronicleEvent | Micros,
+    predicate: (event: ChronicleEvent) => boolean,
   ): ChronicleEvent | undefined {
     const isEarlier = (event: ChronicleEvent) =>
-      typeof than === "number" ? event.at <= than : this.isBefore(event, than);
-    return this.#lines.get(who)?.findLast((event) => isEarlier(event) && holds(event));
+      typeof limit === "number" ? event.at <= limit : this.isBefore(event, limit);
+    return this.#lines.get(address)?.findLast((event) => isEarlier(event) && predicate(event));
   }
 
   /** The last event of the same replica or client before `event`. */
@@ -100,8 +100,8 @@ export class ChronicleIndex {
   /** State of the event's replica right before `event`; undefined if it is not known. */
   standingBefore(event: ChronicleEvent) {
     if (event.who === undefined) return undefined;
-    const before = this.last(event.who, event, ({ standing }) => standing !== undefined)?.standing;
-    return before ?? this.chronicle.beginning.find(({ replicaId }) => replicaId === event.who)?.standing;
+    const previousState = this.last(event.who, event, ({ standing }) => standing !== undefined)?.standing;
+    return previousState ?? this.chronicle.beginning.find(({ replicaId }) => replicaId === event.who)?.standing;
   }
 
   /** The message that `event` processed, even if the message had to wait in the replica first; else undefined. */
@@ -112,56 +112,65 @@ export class ChronicleIndex {
     return first === undefined || first === event ? undefined : this.received(first);
   }
 
-  /** The last command of these kinds for which `holds` returns true. `than` has the same meaning as in {@link last}. */
+  /**
+   * The last command of these kinds for which `predicate` returns true. `limit` has the same meaning as in
+   * {@link last}.
+   */
   lastCommand<Kind extends Command["kind"]>(
     kinds: readonly Kind[],
-    than: ChronicleEvent | Micros,
-    holds: (command: CommandOf<Kind>) => boolean,
+    limit: ChronicleEvent | Micros,
+    predicate: (command: CommandOf<Kind>) => boolean,
   ): ChronicleEvent | undefined {
     const isOne = (command: { readonly kind: string }): command is CommandOf<Kind> =>
       kinds.some((kind) => kind === command.kind);
     return this.chronicle.events.findLast((event) => {
-      const isEarlier = typeof than === "number" ? event.at <= than : this.isBefore(event, than);
+      const isEarlier = typeof limit === "number" ? event.at <= limit : this.isBefore(event, limit);
       if (!isEarlier) return false;
-      const done = factOf(event, "commandDone");
-      return event.trigger.kind === "command" && done !== undefined && isOne(done.command) && holds(done.command);
+      const commandDone = factOf(event, "commandDone");
+      return (
+        event.trigger.kind === "command" &&
+        commandDone !== undefined &&
+        isOne(commandDone.command) &&
+        predicate(commandDone.command)
+      );
     });
   }
 
-  /** The last command of these kinds to `who`, as {@link lastCommand} finds it. A restore counts as a wipe. */
-  lastFault(kinds: readonly UntargetedCommand["kind"][], who: ReplicaId, than: ChronicleEvent | Micros) {
-    return this.lastCommand([...kinds, "restoreBackup"], than, (command) =>
+  /** The last command of these kinds to `replica`, as {@link lastCommand} finds it. A restore counts as a wipe. */
+  lastFault(kinds: readonly UntargetedCommand["kind"][], replica: ReplicaId, limit: ChronicleEvent | Micros) {
+    return this.lastCommand([...kinds, "restoreBackup"], limit, (command) =>
       command.kind === "restoreBackup"
-        ? kinds.includes("wipe") && restoresReplica(command, who)
-        : command.replicaId === who,
+        ? kinds.includes("wipe") && restoresReplica(command, replica)
+        : command.replicaId === replica,
     );
   }
 
-  /** The last restore that replaced the disk of the replica `who`. */
-  lastRestore(who: ReplicaId, than: ChronicleEvent | Micros): ChronicleEvent | undefined {
-    return this.lastCommand(["restoreBackup"], than, (command) => restoresReplica(command, who));
+  /** The last restore that replaced the disk of `replica`. */
+  lastRestore(replica: ReplicaId, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
+    return this.lastCommand(["restoreBackup"], limit, (command) => restoresReplica(command, replica));
   }
 
-  /** The last event up to and including `than` in which the replica `who` stored `entry` in its log. */
-  stored(who: ReplicaId, entry: EntryPlace, than: ChronicleEvent | Micros): ChronicleEvent | undefined {
+  /** The last event up to and including `limit` in which `replica` stored `entry` in its log. */
+  stored(replica: ReplicaId, entry: EntryPlace, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
     const isIt = (event: ChronicleEvent) => {
       const end = event.standing?.logEnd;
-      const before = this.standingBefore(event)?.logEnd;
-      if (end === undefined || before === undefined || end.logIndex < entry.logIndex) return false;
-      if (before === end || (before.logIndex >= entry.logIndex && before.term === end.term)) return false;
-      const sent = contentOf(this.received(event), "appendEntries");
-      if (sent === undefined) return end.term === entry.term && before.logIndex < entry.logIndex;
-      return sent.entries.some(([term, index]) => term === entry.term && index === entry.logIndex);
+      const previousLogEnd = this.standingBefore(event)?.logEnd;
+      if (end === undefined || previousLogEnd === undefined || end.logIndex < entry.logIndex) return false;
+      if (previousLogEnd === end || (previousLogEnd.logIndex >= entry.logIndex && previousLogEnd.term === end.term))
+        return false;
+      const appendRequest = contentOf(this.received(event), "appendEntries");
+      if (appendRequest === undefined) return end.term === entry.term && previousLogEnd.logIndex < entry.logIndex;
+      return appendRequest.entries.some(([term, index]) => term === entry.term && index === entry.logIndex);
     };
-    return typeof than !== "number" && than.who === who && isIt(than) ? than : this.last(who, than, isIt);
+    return typeof limit !== "number" && limit.who === replica && isIt(limit) ? limit : this.last(replica, limit, isIt);
   }
 
-  /** The last event before `than` in which the replica `who` learned that entries up to `index` are committed. */
-  committed(who: ReplicaId, index: number, than: ChronicleEvent | Micros): ChronicleEvent | undefined {
-    return this.last(who, than, (event) => {
+  /** The last event before `limit` in which `replica` learned that entries up to `index` are committed. */
+  committed(replica: ReplicaId, index: number, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
+    return this.last(replica, limit, (event) => {
       const { commitIndex } = event.standing ?? { commitIndex: -1 };
-      const before = this.standingBefore(event)?.commitIndex;
-      return before !== undefined && commitIndex >= index && before < index;
+      const previousCommitIndex = this.standingBefore(event)?.commitIndex;
+      return previousCommitIndex !== undefined && commitIndex >= index && previousCommitIndex < index;
     });
   }
 }
@@ -170,15 +179,18 @@ export class ChronicleIndex {
  * Ids of the direct causes of `event`: the event that sent its message, set its timer or began its work, or the command
  * before it; and the last earlier event of the same replica or client that reported a fact or changed its state.
  */
-export function causesOf(past: ChronicleIndex, event: ChronicleEvent): readonly EventId[] {
-  const causes: (EventId | undefined)[] = [past.message(flightOf(event))?.sentIn, event.continues];
-  if (event.trigger.kind === "timer") causes.push(findTimerOrigin(past, event)?.id);
+export function causesOf(history: ChronicleIndex, event: ChronicleEvent): readonly EventId[] {
+  const causes: (EventId | undefined)[] = [history.message(flightOf(event))?.sentIn, event.continues];
+  if (event.trigger.kind === "timer") causes.push(findTimerOrigin(history, event)?.id);
   if (event.trigger.kind === "told") {
-    causes.push(past.chronicle.events.findLast((other) => other.id < 0 && past.isBefore(other, event))?.id);
+    causes.push(
+      history.chronicle.events.findLast((candidate) => candidate.id < 0 && history.isBefore(candidate, event))?.id,
+    );
   }
-  if (event.who !== undefined) causes.push(past.last(event.who, event, (other) => isSignificant(past, other))?.id);
+  if (event.who !== undefined)
+    causes.push(history.last(event.who, event, (candidate) => isSignificant(history, candidate))?.id);
   return [
-    ...new Set(causes.filter((id) => id !== undefined && past.event(id) !== undefined && id !== event.id)),
+    ...new Set(causes.filter((id) => id !== undefined && history.event(id) !== undefined && id !== event.id)),
   ].flatMap((id) => (id === undefined ? [] : [id]));
 }
 
@@ -191,28 +203,28 @@ function flightOf({ trigger }: ChronicleEvent): number | undefined {
 }
 
 /** True for an event that reported a fact or changed the state of its replica. */
-function isSignificant(past: ChronicleIndex, event: ChronicleEvent): boolean {
+function isSignificant(history: ChronicleIndex, event: ChronicleEvent): boolean {
   if (event.id < 0 || event.facts.length > 0) return true;
-  return event.standing !== undefined && past.standingBefore(event) !== event.standing;
+  return event.standing !== undefined && history.standingBefore(event) !== event.standing;
 }
 
 /** The event that set the timer which fired in `event`; undefined if it is not known. */
-export function findTimerOrigin(past: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
+export function findTimerOrigin(history: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
   if (event.who === undefined || event.trigger.kind !== "timer") return undefined;
   switch (event.trigger.timer) {
     case "election": {
-      const setAt = past.standingBefore(event)?.timerSetAt;
-      const restart = isReplica(event.who) ? past.lastFault(["restart", "wipe"], event.who, event) : undefined;
+      const setAt = history.standingBefore(event)?.timerSetAt;
+      const restart = isReplica(event.who) ? history.lastFault(["restart", "wipe"], event.who, event) : undefined;
       if (restart !== undefined && isRestore(restart) && restart.at >= (setAt ?? 0)) return restart;
-      return past.last(event.who, event, ({ at }) => at === setAt);
+      return history.last(event.who, event, ({ at }) => at === setAt);
     }
     case "heartbeat":
-      return past.last(
+      return history.last(
         event.who,
         event,
-        (other) =>
-          (other.trigger.kind === "timer" && other.trigger.timer === "heartbeat") ||
-          factOf(other, "becameLeader") !== undefined,
+        (candidate) =>
+          (candidate.trigger.kind === "timer" && candidate.trigger.timer === "heartbeat") ||
+          factOf(candidate, "becameLeader") !== undefined,
       );
     default:
       return undefined;

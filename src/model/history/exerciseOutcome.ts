@@ -15,17 +15,17 @@ import { createRun, replay } from "./replay.ts";
 export function computeExerciseOutcome(
   inputs: RunInputs,
   dataset: DatasetContent,
-  gauging: ExerciseSampling,
+  sampling: ExerciseSampling,
   onStep?: (state: ClusterState) => void,
 ): ExerciseOutcome {
-  const { measures, from, step, steps } = gauging;
-  const instant = (passed: number) => after(from, micros(passed * step));
+  const { measures, from, step, steps } = sampling;
+  const instant = (stepCount: number) => after(from, micros(stepCount * step));
   const run = createRun(inputs, dataset, MINIMAL_MONITORING);
   const span = { from, to: instant(steps) };
   const gauges = measures.map(({ of }) => createExerciseGauge(run.state, of, span));
   run.state.observer = combineObservers(gauges.map(({ observer }) => observer));
-  const readings = Array.from({ length: steps + 1 }, (_, passed) => {
-    replay(inputs, dataset, instant(passed), run);
+  const readings = Array.from({ length: steps + 1 }, (_, stepCount) => {
+    replay(inputs, dataset, instant(stepCount), run);
     onStep?.(run.state);
     return gauges.map((gauge) => gauge.read() ?? 0);
   });

@@ -29,12 +29,12 @@ class ExplanationBuilder {
   readonly messages = new Set<ChronicleMessage>();
   /** True if a reason was not found because it lies before the chronicle. */
   isShort = false;
-  readonly #past: ChronicleIndex;
-  readonly #explained = new Set<string>();
+  readonly #history: ChronicleIndex;
+  readonly #explainedKeys = new Set<string>();
   #steps = 0;
 
-  constructor(past: ChronicleIndex) {
-    this.#past = past;
+  constructor(history: ChronicleIndex) {
+    this.#history = history;
   }
 
   explain(step: ExplanationStep, depth = 0): Reason {
@@ -44,8 +44,8 @@ class ExplanationBuilder {
     if (message !== undefined) this.messages.add(message);
     if (claim.kind === "earlier") this.isShort = true;
     const name = `${event?.id} ${claim.kind === "fact" ? claim.fact.sequence : claim.kind}`;
-    const isRepeated = event !== undefined && step.because === undefined && this.#explained.has(name);
-    if (event !== undefined) this.#explained.add(name);
+    const isRepeated = event !== undefined && step.because === undefined && this.#explainedKeys.has(name);
+    if (event !== undefined) this.#explainedKeys.add(name);
     const next = isRepeated || depth >= MAX_DEPTH ? [] : this.#reasons(step);
     const because: Reason[] = [];
     for (const reason of next) if (this.#steps < MAX_STEPS) because.push(this.explain(reason, depth + 1));
@@ -55,36 +55,38 @@ class ExplanationBuilder {
 
   #reasons({ claim, event, because }: ExplanationStep): readonly ExplanationStep[] {
     if (because !== undefined) return because;
-    return event === undefined ? [] : findDirectReasons(this.#past, event, claim);
+    return event === undefined ? [] : findDirectReasons(this.#history, event, claim);
   }
 }
 
 /** The first step of an explanation: the event or message in question; undefined if the chronicle lacks it. */
-function firstStep(past: ChronicleIndex, question: WhyQuestion): ExplanationStep | undefined {
+function firstStep(history: ChronicleIndex, question: WhyQuestion): ExplanationStep | undefined {
   switch (question.kind) {
     case "event": {
-      const event = past.event(question.event);
-      return event === undefined ? undefined : toExplanationStep(past, event);
+      const event = history.event(question.event);
+      return event === undefined ? undefined : toExplanationStep(history, event);
     }
     case "fact": {
       const isIt = ({ sequence }: ClusterEvent) => sequence === question.sequence;
-      const event = past.chronicle.events.find(({ facts }) => facts.some(isIt));
+      const event = history.chronicle.events.find(({ facts }) => facts.some(isIt));
       const fact = event?.facts.find(isIt);
       // A fact that the monitor reports at a full second is filed under the last event before it.
-      const message = fact?.at === event?.at ? past.received(event) : undefined;
+      const message = fact?.at === event?.at ? history.received(event) : undefined;
       return fact === undefined ? undefined : { claim: { kind: "fact", fact }, event, message };
     }
     case "message": {
-      const message = past.message(question.flight);
+      const message = history.message(question.flight);
       if (message === undefined) return undefined;
-      if (message.lost !== undefined) return lostStep(past, [message])[0];
-      const sender = past.event(message.sentIn);
+      if (message.lost !== undefined) return lostStep(history, [message])[0];
+      const sender = history.event(message.sentIn);
       const because: readonly ExplanationStep[] =
-        sender === undefined ? [CAUSE_BEFORE_CHRONICLE] : [toExplanationStep(past, sender)];
+        sender === undefined ? [CAUSE_BEFORE_CHRONICLE] : [toExplanationStep(history, sender)];
       return { claim: { kind: "sent", message }, message, because };
     }
     case "unapplied":
-      return isLeaderlessChronicle(past) ? explainStaleReplica(past, question) : unappliedReasons(past, question);
+      return isLeaderlessChronicle(history)
+        ? explainStaleReplica(history, question)
+        : unappliedReasons(history, question);
   }
 }
 
@@ -96,12 +98,12 @@ export function explain(
   chronicle: WrittenChronicle,
   question: WhyQuestion,
 ): { readonly explanation: Explanation; readonly isShort: boolean } | undefined {
-  const past = new ChronicleIndex(chronicle);
-  const first = firstStep(past, question);
+  const history = new ChronicleIndex(chronicle);
+  const first = firstStep(history, question);
   if (first === undefined) return undefined;
-  const explaining = new ExplanationBuilder(past);
-  const reason = explaining.explain(first);
-  const events = [...explaining.events].sort((a, b) => (past.isBefore(a, b) ? -1 : 1));
-  const messages = [...explaining.messages].sort((a, b) => a.id - b.id);
-  return { explanation: { reason, events, messages }, isShort: explaining.isShort };
+  const builder = new ExplanationBuilder(history);
+  const reason = builder.explain(first);
+  const events = [...builder.events].sort((a, b) => (history.isBefore(a, b) ? -1 : 1));
+  const messages = [...builder.messages].sort((a, b) => a.id - b.id);
+  return { explanation: { reason, events, messages }, isShort: builder.isShort };
 }

@@ -23,8 +23,8 @@ import { type ExplanationStep, factStep } from "./explainSilence.ts";
 
 type Steps = readonly ExplanationStep[];
 
-export function controllerConfigOf(past: ChronicleIndex): ControllerConfig {
-  return present(past.chronicle.controller, "a chronicle with a controller").config;
+export function controllerConfigOf(history: ChronicleIndex): ControllerConfig {
+  return present(history.chronicle.controller, "a chronicle with a controller").config;
 }
 
 export function statementStep(
@@ -37,264 +37,290 @@ export function statementStep(
 
 /** The last matching decision up to and including `event`. One step of the controller can make several decisions. */
 export function decisionSteps(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   matches: (fact: ClusterEvent["fact"]) => boolean,
 ): Steps {
   const find = ({ facts }: ChronicleEvent) => facts.findLast(({ fact }) => matches(fact));
-  const decided = find(event) ? event : past.last(CONTROLLER, event, (other) => find(other) !== undefined);
-  const fact = decided && find(decided);
-  return fact === undefined ? [] : [{ claim: { kind: "fact", fact }, event: decided, message: past.received(decided) }];
+  const decisionEvent = find(event)
+    ? event
+    : history.last(CONTROLLER, event, (candidate) => find(candidate) !== undefined);
+  const fact = decisionEvent && find(decisionEvent);
+  return fact === undefined
+    ? []
+    : [{ claim: { kind: "fact", fact }, event: decisionEvent, message: history.received(decisionEvent) }];
 }
 
-function appointmentSteps(past: ChronicleIndex, event: ChronicleEvent, term: number): Steps {
+function appointmentSteps(history: ChronicleIndex, event: ChronicleEvent, term: number): Steps {
   return orEarlier(
-    past,
-    decisionSteps(past, event, (fact) => fact.kind === "leaderAppointed" && fact.term === term),
+    history,
+    decisionSteps(history, event, (fact) => fact.kind === "leaderAppointed" && fact.term === term),
   );
 }
 
-function lastAppointmentSteps(past: ChronicleIndex, event: ChronicleEvent): Steps {
-  return decisionSteps(past, event, ({ kind }) => kind === "leaderAppointed");
+function lastAppointmentSteps(history: ChronicleIndex, event: ChronicleEvent): Steps {
+  return decisionSteps(history, event, ({ kind }) => kind === "leaderAppointed");
 }
 
-function declaredDownSteps(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
+function declaredDownSteps(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
   return orEarlier(
-    past,
-    decisionSteps(past, event, (fact) => fact.kind === "declaredDown" && fact.replicaId === who),
+    history,
+    decisionSteps(history, event, (fact) => fact.kind === "declaredDown" && fact.replicaId === replica),
   );
 }
 
-/** The last decision up to `event` that removed `who` from the in-sync set, or replaced the whole set. */
-export function removalSteps(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
-  return decisionSteps(past, event, (fact) =>
+/** The last decision up to `event` that removed `replica` from the in-sync set, or replaced the whole set. */
+export function removalSteps(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
+  return decisionSteps(history, event, (fact) =>
     fact.kind === "inSyncChanged"
-      ? fact.removed.includes(who)
-      : fact.kind === "leaderAppointed" && fact.isUnclean && fact.leader !== who,
+      ? fact.removed.includes(replica)
+      : fact.kind === "leaderAppointed" && fact.isUnclean && fact.leader !== replica,
   );
 }
 
-function lastFactStep(past: ChronicleIndex, who: ReplicaId, event: ChronicleEvent, kind: ClusterEvent["fact"]["kind"]) {
+function lastFactStep(
+  history: ChronicleIndex,
+  replica: ReplicaId,
+  event: ChronicleEvent,
+  kind: ClusterEvent["fact"]["kind"],
+) {
   return factStep(
-    past,
-    past.last(who, event, (other) => factOf(other, kind) !== undefined),
+    history,
+    history.last(replica, event, (candidate) => factOf(candidate, kind) !== undefined),
     kind,
   );
 }
 
-function vacancySteps(past: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"leaderAppointed">): Steps {
+function vacancySteps(history: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"leaderAppointed">): Steps {
   const { previous, leader } = fact;
   switch (fact.cause) {
     case "down":
-      return declaredDownSteps(past, event, previous);
+      return declaredDownSteps(history, event, previous);
     case "restarted":
-      return [factStep(past, past.lastFault(["restart", "wipe"], previous, event), "commandDone")];
+      return [factStep(history, history.lastFault(["restart", "wipe"], previous, event), "commandDone")];
     case "steppedDown":
-      return [lastFactStep(past, previous, event, "steppedDown")];
+      return [lastFactStep(history, previous, event, "steppedDown")];
     case "transfer":
-      return [lastFactStep(past, previous, event, "transferStarted")];
+      return [lastFactStep(history, previous, event, "transferStarted")];
     case "promote":
-      return [factStep(past, past.lastFault(["promote"], leader, event), "commandDone")];
+      return [factStep(history, history.lastFault(["promote"], leader, event), "commandDone")];
   }
 }
 
-function appointmentReasons(past: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"leaderAppointed">): Steps {
-  const vacancy = vacancySteps(past, event, fact);
+function appointmentReasons(history: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"leaderAppointed">): Steps {
+  const vacancy = vacancySteps(history, event, fact);
   if (fact.cause === "transfer" || fact.cause === "promote") return vacancy;
-  const vacantSince = vacancy[0]?.event?.at ?? past.chronicle.from;
-  const returned = decisionSteps(
-    past,
+  const vacantSince = vacancy[0]?.event?.at ?? history.chronicle.from;
+  const recoverySteps = decisionSteps(
+    history,
     event,
-    (other) => other.kind === "declaredUp" && other.replicaId === fact.leader,
+    (candidate) => candidate.kind === "declaredUp" && candidate.replicaId === fact.leader,
   );
   return [
     ...vacancy,
-    ...returned.filter((step) => step.event !== undefined && step.event.at >= vacantSince),
+    ...recoverySteps.filter((step) => step.event !== undefined && step.event.at >= vacantSince),
     statementStep(fact.isUnclean ? { kind: "noneInSync" } : { kind: "bestInSync", who: fact.leader }),
   ];
 }
 
 function declaredDownReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   { replicaId, cause }: FactOf<"declaredDown">,
 ): Steps {
-  if (cause === "disconnect") return [factStep(past, past.lastFault(["crash"], replicaId, event), "commandDone")];
-  const heard = past.last(CONTROLLER, event, (other) => {
-    const message = past.received(other);
+  if (cause === "disconnect") return [factStep(history, history.lastFault(["crash"], replicaId, event), "commandDone")];
+  const lastContact = history.last(CONTROLLER, event, (candidate) => {
+    const message = history.received(candidate);
     return message?.from === replicaId && message.content.kind === "ping";
   });
-  const span = { since: heard?.at ?? past.chronicle.from, until: event.at };
-  const because = firstFound(
-    explainUnheard(past, replicaId, CONTROLLER, span),
-    explainSlowness(past, replicaId, event.at),
+  const span = { since: lastContact?.at ?? history.chronicle.from, until: event.at };
+  const causes = firstFound(
+    explainUnheard(history, replicaId, CONTROLLER, span),
+    explainSlowness(history, replicaId, event.at),
   );
-  if (heard === undefined) return [...because, ...orEarlier(past, [])];
-  const claim = { kind: "silence", who: CONTROLLER, leader: replicaId, lasted: between(heard.at, event.at) } as const;
+  if (lastContact === undefined) return [...causes, ...orEarlier(history, [])];
+  const claim = {
+    kind: "silence",
+    who: CONTROLLER,
+    leader: replicaId,
+    lasted: between(lastContact.at, event.at),
+  } as const;
   return [
     {
       claim,
-      event: heard,
-      message: past.received(heard),
-      because: [...because, ...explainStop(past, CONTROLLER, span)],
+      event: lastContact,
+      message: history.received(lastContact),
+      because: [...causes, ...explainStop(history, CONTROLLER, span)],
     },
   ];
 }
 
-/** The command that ended the silence of `who`, or else its ping. */
-function declaredUpReasons(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
-  const since = declaredDownSteps(past, event, who)[0]?.event?.at ?? past.chronicle.from;
-  const started = past.lastFault(["restart", "resume", "wipe"], who, event);
-  if (started !== undefined && started.at >= since) return commandSteps(past, started);
-  const message = past.received(event);
+/** The command that ended the silence of `replica`, or else its ping. */
+function declaredUpReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
+  const since = declaredDownSteps(history, event, replica)[0]?.event?.at ?? history.chronicle.from;
+  const startEvent = history.lastFault(["restart", "resume", "wipe"], replica, event);
+  if (startEvent !== undefined && startEvent.at >= since) return commandSteps(history, startEvent);
+  const message = history.received(event);
   return message === undefined ? [] : [{ claim: { kind: "arrived", message }, event, message, because: [] }];
 }
 
 function removalReasons(
-  past: ChronicleIndex,
-  asked: ChronicleEvent,
+  history: ChronicleIndex,
+  requestEvent: ChronicleEvent,
   leader: ReplicaId,
   { follower, reason }: InSyncRequest["removals"][number],
 ): Steps {
   switch (reason) {
     case "down":
-      return declaredDownSteps(past, asked, follower);
+      return declaredDownSteps(history, requestEvent, follower);
     case "leaving":
       return [statementStep({ kind: "leaving", who: follower })];
     case "surplus":
       return [statementStep({ kind: "surplus" })];
     case "lagging": {
-      const { maxLag } = controllerConfigOf(past);
-      const because = orEarlier(past, explainLag(past, leader, follower, spanBefore(asked, maxLag)));
-      return [statementStep({ kind: "lagged", who: follower, maxLag }, because)];
+      const { maxLag } = controllerConfigOf(history);
+      const causes = orEarlier(history, explainLag(history, leader, follower, spanBefore(requestEvent, maxLag)));
+      return [statementStep({ kind: "lagged", who: follower, maxLag }, causes)];
     }
   }
 }
 
-function inSyncReasons(past: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"inSyncChanged">): Steps {
+function inSyncReasons(history: ChronicleIndex, event: ChronicleEvent, fact: FactOf<"inSyncChanged">): Steps {
   if (fact.cause === "emptyDisk")
-    return fact.removed.map((who) =>
+    return fact.removed.map((replica) =>
       statementStep(
-        { kind: "newDisk", who },
-        orEarlier(past, commandSteps(past, past.lastFault(["wipe", "corrupt"], who, event))),
+        { kind: "newDisk", who: replica },
+        orEarlier(history, commandSteps(history, history.lastFault(["wipe", "corrupt"], replica, event))),
       ),
     );
   // A controller that resumes processes its queued pings within the command, so the event may have no message.
-  const version = contentOf(past.received(event), "ping")?.knownVersion;
-  const asked = past.chronicle.events.findLast(
-    (other) =>
-      deepEqual(other.inSyncRequest?.inSync, fact.inSync) &&
-      (version === undefined || other.inSyncRequest?.version === version) &&
-      past.isBefore(other, event),
+  const version = contentOf(history.received(event), "ping")?.knownVersion;
+  const requestEvent = history.chronicle.events.findLast(
+    (candidate) =>
+      deepEqual(candidate.inSyncRequest?.inSync, fact.inSync) &&
+      (version === undefined || candidate.inSyncRequest?.version === version) &&
+      history.isBefore(candidate, event),
   );
-  const leader = asked?.standing?.leader;
-  if (asked?.inSyncRequest === undefined || leader === undefined) return orEarlier(past, []);
+  const leader = requestEvent?.standing?.leader;
+  if (requestEvent?.inSyncRequest === undefined || leader === undefined) return orEarlier(history, []);
   return [
-    ...asked.inSyncRequest.removals.map((removal) =>
+    ...requestEvent.inSyncRequest.removals.map((removal) =>
       statementStep(
         { kind: "askedToRemove", who: leader, follower: removal.follower },
-        removalReasons(past, asked, leader, removal),
-        asked,
+        removalReasons(history, requestEvent, leader, removal),
+        requestEvent,
       ),
     ),
-    ...fact.added.map((who) => statementStep({ kind: "caughtUp", who }, [], asked)),
+    ...fact.added.map((replica) => statementStep({ kind: "caughtUp", who: replica }, [], requestEvent)),
   ];
 }
 
-function leaseReasons(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
-  const lease = present(controllerConfigOf(past).lease, "the lease that has expired");
-  const clock = past.lastFault(["clock"], who, event);
+function leaseReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
+  const lease = present(controllerConfigOf(history).lease, "the lease that has expired");
+  const clock = history.lastFault(["clock"], replica, event);
   const command = factOf(clock, "commandDone")?.command;
-  const because = [
-    ...explainUnansweredPings(past, who, spanBefore(event, lease)),
-    ...(command?.kind === "clock" && command.drift > 0 ? commandSteps(past, clock) : []),
+  const causes = [
+    ...explainUnansweredPings(history, replica, spanBefore(event, lease)),
+    ...(command?.kind === "clock" && command.drift > 0 ? commandSteps(history, clock) : []),
   ];
-  return [statementStep({ kind: "leaseNotRenewed", who, lease }, orEarlier(past, because))];
+  return [statementStep({ kind: "leaseNotRenewed", who: replica, lease }, orEarlier(history, causes))];
 }
 
-/** Empty unless, as of `event`, the leader `who` leaves out `follower` without the controller's consent. */
+/** Empty unless, as of `event`, the leader `replica` leaves out `follower` without the controller's consent. */
 export function explainDropping(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   follower: ReplicaId,
 ): Steps {
-  const silence = controllerConfigOf(past).dropFollowerAfter;
+  const silence = controllerConfigOf(history).dropFollowerAfter;
   if (silence === undefined) return [];
-  const isChange = (other: ChronicleEvent): boolean => factOf(other, "waitsFor") !== undefined;
-  const changed = isChange(event) ? event : past.last(who, event, isChange);
+  const isChange = (candidate: ChronicleEvent): boolean => factOf(candidate, "waitsFor") !== undefined;
+  const changed = isChange(event) ? event : history.last(replica, event, isChange);
   if (changed === undefined || !factOf(changed, "waitsFor")?.dropped?.includes(follower)) return [];
-  const because = orEarlier(past, explainLag(past, who, follower, spanBefore(changed, silence)));
-  return [statementStep({ kind: "droppedFollower", who, follower, silence }, because, changed)];
+  const causes = orEarlier(history, explainLag(history, replica, follower, spanBefore(changed, silence)));
+  return [statementStep({ kind: "droppedFollower", who: replica, follower, silence }, causes, changed)];
 }
 
-/** Why the leader `who` no longer waits for `follower` in `event`. A follower that was only joining needs no removal. */
+/**
+ * Why the leader `replica` no longer waits for `follower` in `event`. A follower that was only joining needs no
+ * removal.
+ */
 export function explainGivingUp(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   follower: ReplicaId,
 ): Steps {
-  const dropping = explainDropping(past, event, who, follower);
-  if (dropping.length > 0) return dropping;
-  const notAwaited = past.last(who, event, ({ standing }) => standing?.awaited?.includes(follower) === false);
-  const removal = removalSteps(past, event, follower).filter(
-    (step) => notAwaited === undefined || (step.event !== undefined && past.isBefore(notAwaited, step.event)),
+  const removalCauses = explainDropping(history, event, replica, follower);
+  if (removalCauses.length > 0) return removalCauses;
+  const notAwaited = history.last(replica, event, ({ standing }) => standing?.awaited?.includes(follower) === false);
+  const removal = removalSteps(history, event, follower).filter(
+    (step) => notAwaited === undefined || (step.event !== undefined && history.isBefore(notAwaited, step.event)),
   );
-  return firstFound(removal, explainLag(past, who, follower, spanBefore(event, controllerConfigOf(past).maxLag)));
+  return firstFound(
+    removal,
+    explainLag(history, replica, follower, spanBefore(event, controllerConfigOf(history).maxLag)),
+  );
 }
 
 function awaitedReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   { replicas }: FactOf<"waitsFor">,
 ): Steps {
   // A busy replica reports a change some time after making it.
-  const changed = past.event(event.continues) ?? event;
-  const before = past.standingBefore(changed)?.awaited;
-  if (factOf(event, "becameLeader") !== undefined || before === undefined)
-    return [factStep(past, event, "becameLeader")];
-  const previous = past.last(who, event, (other) => other !== event && factOf(other, "waitsFor") !== undefined);
+  const changed = history.event(event.continues) ?? event;
+  const previouslyAwaited = history.standingBefore(changed)?.awaited;
+  if (factOf(event, "becameLeader") !== undefined || previouslyAwaited === undefined)
+    return [factStep(history, event, "becameLeader")];
+  const previous = history.last(
+    replica,
+    event,
+    (candidate) => candidate !== event && factOf(candidate, "waitsFor") !== undefined,
+  );
   const { dropped = [] } = factOf(previous, "waitsFor") ?? {};
   return [
-    ...before.filter((id) => !replicas.includes(id)).flatMap((id) => explainGivingUp(past, changed, who, id)),
+    ...previouslyAwaited
+      .filter((id) => !replicas.includes(id))
+      .flatMap((id) => explainGivingUp(history, changed, replica, id)),
     ...replicas
-      .filter((id) => !before.includes(id))
+      .filter((id) => !previouslyAwaited.includes(id))
       .map((id) => statementStep({ kind: dropped.includes(id) ? "stillListed" : "joining", who: id })),
   ];
 }
 
 /** A replica forgets its leader when it starts, steps down or learns of a new term. */
-function unknownLeaderReasons(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
+function unknownLeaderReasons(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId): Steps {
   const steps = [
-    lastFactStep(past, who, event, "steppedDown"),
-    ...commandSteps(past, past.lastFault(["restart", "wipe"], who, event)),
-    ...appointmentSteps(past, event, event.standing?.term ?? 0),
+    lastFactStep(history, replica, event, "steppedDown"),
+    ...commandSteps(history, history.lastFault(["restart", "wipe"], replica, event)),
+    ...appointmentSteps(history, event, event.standing?.term ?? 0),
   ].filter((step) => step.event !== undefined);
-  return orEarlier(past, steps.sort((a, b) => (a.event?.at ?? 0) - (b.event?.at ?? 0)).slice(-1));
+  return orEarlier(history, steps.sort((a, b) => (a.event?.at ?? 0) - (b.event?.at ?? 0)).slice(-1));
 }
 
 function replicaReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   fact: ClusterEvent["fact"],
 ): Steps | undefined {
   switch (fact.kind) {
     case "becameLeader":
-      return appointmentSteps(past, event, fact.term);
+      return appointmentSteps(history, event, fact.term);
     case "steppedDown":
-      if (fact.reason === "leaseExpired") return leaseReasons(past, event, who);
-      return fact.reason === "removed" ? undefined : appointmentSteps(past, event, fact.newTerm);
+      if (fact.reason === "leaseExpired") return leaseReasons(history, event, replica);
+      return fact.reason === "removed" ? undefined : appointmentSteps(history, event, fact.newTerm);
     case "takeoverStarted":
-      return [factStep(past, event, "becameLeader")];
+      return [factStep(history, event, "becameLeader")];
     case "takeoverEnded":
-      return [lastFactStep(past, who, event, "takeoverStarted")];
+      return [lastFactStep(history, replica, event, "takeoverStarted")];
     case "waitsFor":
-      return awaitedReasons(past, event, who, fact);
+      return awaitedReasons(history, event, replica, fact);
     case "writeRefused":
-      return fact.leader === undefined ? unknownLeaderReasons(past, event, who) : undefined;
+      return fact.leader === undefined ? unknownLeaderReasons(history, event, replica) : undefined;
     default:
       return undefined;
   }
@@ -302,27 +328,32 @@ function replicaReasons(
 
 /** The direct reasons for a fact in a cluster with a controller; undefined if the controller makes no difference. */
 export function controllerReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  reported: ClusterEvent,
+  reportedEvent: ClusterEvent,
 ): Steps | undefined {
-  if (reported.source === "replica") return replicaReasons(past, event, reported.replicaId, reported.fact);
-  const { fact } = reported;
+  if (reportedEvent.source === "replica")
+    return replicaReasons(history, event, reportedEvent.replicaId, reportedEvent.fact);
+  const { fact } = reportedEvent;
   switch (fact.kind) {
     case "leaderAppointed":
-      return appointmentReasons(past, event, fact);
+      return appointmentReasons(history, event, fact);
     case "declaredDown":
-      return declaredDownReasons(past, event, fact);
+      return declaredDownReasons(history, event, fact);
     case "declaredUp":
-      return declaredUpReasons(past, event, fact.replicaId);
+      return declaredUpReasons(history, event, fact.replicaId);
     case "inSyncChanged":
-      return inSyncReasons(past, event, fact);
+      return inSyncReasons(history, event, fact);
     case "verdictBroken": {
-      if (fact.name === "LeaseSafety") return orEarlier(past, lastAppointmentSteps(past, event));
+      if (fact.name === "LeaseSafety") return orEarlier(history, lastAppointmentSteps(history, event));
       if (fact.name !== "AcknowledgedWritesKept" || factOf(event, "writeLost") !== undefined) return undefined;
       // A periodic check finds a write that only a deposed leader has, so `event` itself is unrelated.
-      const unclean = decisionSteps(past, event, (other) => other.kind === "leaderAppointed" && other.isUnclean);
-      return firstFound(orEarlier(past, unclean), lastAppointmentSteps(past, event));
+      const unclean = decisionSteps(
+        history,
+        event,
+        (candidate) => candidate.kind === "leaderAppointed" && candidate.isUnclean,
+      );
+      return firstFound(orEarlier(history, unclean), lastAppointmentSteps(history, event));
     }
     default:
       return undefined;

@@ -12,170 +12,191 @@ import {
 } from "./explainSilence.ts";
 import { toExplanationStep } from "./explanationSteps.ts";
 
-/** The step "`leader` became the leader of `term`", from the last such event before `than`. */
+/** The step "`leader` became the leader of `term`", from the last such event before `limit`. */
 export function leaderStep(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   leader: ReplicaId,
   term: number,
-  than: ChronicleEvent,
+  limit: ChronicleEvent,
 ): ExplanationStep {
   return factStep(
-    past,
-    past.last(leader, than, (event) => factOf(event, "becameLeader")?.term === term),
+    history,
+    history.last(leader, limit, (event) => factOf(event, "becameLeader")?.term === term),
     "becameLeader",
   );
 }
 
-/** The step "`candidate` began the election, or the pre-vote, of `term`", from the last such event before `than`. */
+/** The step "`candidate` began the election, or the pre-vote, of `term`", from the last such event before `limit`. */
 export function campaignStep(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   candidate: ReplicaId,
   term: number,
-  preVote: boolean,
-  than: ChronicleEvent,
+  isPreVote: boolean,
+  limit: ChronicleEvent,
 ): ExplanationStep {
   const isIt = (event: ChronicleEvent) => {
     const fact = factOf(event, "electionStarted");
-    return fact?.term === term && fact.preVote === preVote;
+    return fact?.term === term && fact.preVote === isPreVote;
   };
-  return factStep(past, past.last(candidate, than, isIt), "electionStarted");
+  return factStep(history, history.last(candidate, limit, isIt), "electionStarted");
 }
 
-/** Steps for the votes that the replica `who` received from other replicas in `term`. */
+/** Steps for the votes that `replica` received from other replicas in `term`. */
 export function voteSteps(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   term: number,
-  preVote: boolean,
+  isPreVote: boolean,
 ): readonly ExplanationStep[] {
-  return past.replicas.flatMap((voter): ExplanationStep[] => {
-    const hears = (heard: ChronicleEvent) => {
-      const message = past.received(heard);
+  return history.replicas.flatMap((voter): ExplanationStep[] => {
+    const receivesRequest = (receiveEvent: ChronicleEvent) => {
+      const message = history.received(receiveEvent);
       const reply = contentOf(message, "voteReply");
-      return message?.from === voter && reply?.granted === true && reply.preVote === preVote && reply.term === term;
+      return message?.from === voter && reply?.granted === true && reply.preVote === isPreVote && reply.term === term;
     };
-    const heard = hears(event) ? event : past.last(who, event, hears);
-    const reply = past.received(heard);
-    if (voter === who || heard === undefined || reply === undefined) return [];
-    const gave = past.last(voter, heard, (other) => {
-      const fact = factOf(other, "voteGranted");
-      return fact?.candidate === who && fact.term === term && fact.preVote === preVote;
+    const receiveEvent = receivesRequest(event) ? event : history.last(replica, event, receivesRequest);
+    const reply = history.received(receiveEvent);
+    if (voter === replica || receiveEvent === undefined || reply === undefined) return [];
+    const grantEvent = history.last(voter, receiveEvent, (candidate) => {
+      const fact = factOf(candidate, "voteGranted");
+      return fact?.candidate === replica && fact.term === term && fact.preVote === isPreVote;
     });
-    return [{ ...factStep(past, gave, "voteGranted"), message: reply }];
+    return [{ ...factStep(history, grantEvent, "voteGranted"), message: reply }];
   });
 }
 
-/** Reasons why `who` began an election: a leadership transfer, the user's command, a won pre-vote or a silent leader. */
+/**
+ * Reasons why `replica` began an election: a leadership transfer, the user's command, a won pre-vote or a silent
+ * leader.
+ */
 export function electionReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   fact: FactOf<"electionStarted">,
 ): readonly ExplanationStep[] {
-  const asked = past.received(event);
-  if (asked?.content.kind === "timeoutNow" && isReplica(asked.from)) {
-    const started = past.last(asked.from, event, (other) => factOf(other, "transferStarted")?.to === who);
-    return [factStep(past, started, "transferStarted")];
+  const request = history.received(event);
+  if (request?.content.kind === "timeoutNow" && isReplica(request.from)) {
+    const transferEvent = history.last(
+      request.from,
+      event,
+      (candidate) => factOf(candidate, "transferStarted")?.to === replica,
+    );
+    return [factStep(history, transferEvent, "transferStarted")];
   }
-  if ((past.event(event.continues ?? event.id) ?? event).trigger.kind === "told")
-    return [factStep(past, past.lastFault(["timeOut"], who, event), "commandDone")];
+  if ((history.event(event.continues ?? event.id) ?? event).trigger.kind === "told")
+    return [factStep(history, history.lastFault(["timeOut"], replica, event), "commandDone")];
   if (event.trigger.kind !== "timer") {
-    return [...voteSteps(past, event, who, fact.term, true), campaignStep(past, who, fact.term, true, event)];
+    return [
+      ...voteSteps(history, event, replica, fact.term, true),
+      campaignStep(history, replica, fact.term, true, event),
+    ];
   }
-  const first = firstFailedElection(past, event);
-  if (first !== undefined) return [failedElectionsStep(past, event, first, who)];
-  const before = past.standingBefore(event);
-  const set = findTimerOrigin(past, event);
-  if (set !== undefined && isRestore(set)) {
-    const claim = { kind: "silence", who, lasted: between(set.at, event.at), leader: undefined } as const;
-    return [{ claim, event: set, because: [factStep(past, set, "commandDone")] }];
+  const first = firstFailedElection(history, event);
+  if (first !== undefined) return [failedElectionsStep(history, event, first, replica)];
+  const previousState = history.standingBefore(event);
+  const timerEvent = findTimerOrigin(history, event);
+  if (timerEvent !== undefined && isRestore(timerEvent)) {
+    const claim = {
+      kind: "silence",
+      who: replica,
+      lasted: between(timerEvent.at, event.at),
+      leader: undefined,
+    } as const;
+    return [{ claim, event: timerEvent, because: [factStep(history, timerEvent, "commandDone")] }];
   }
-  const heard = past.received(set);
-  const leader = before?.leader ?? (heard !== undefined && isReplica(heard.from) ? heard.from : undefined);
-  const since = before?.timerSetAt ?? set?.at ?? event.at;
+  const lastMessage = history.received(timerEvent);
+  const leader =
+    previousState?.leader ?? (lastMessage !== undefined && isReplica(lastMessage.from) ? lastMessage.from : undefined);
+  const since = previousState?.timerSetAt ?? timerEvent?.at ?? event.at;
   if (since === 0) return [{ claim: { kind: "began" } } as const];
-  const silent = leader === undefined || leader === who ? [] : explainSilence(past, leader, who, since, event.at);
-  const claim = { kind: "silence", who, lasted: between(since, event.at), leader } as const;
+  const silenceSteps =
+    leader === undefined || leader === replica ? [] : explainSilence(history, leader, replica, since, event.at);
+  const claim = { kind: "silence", who: replica, lasted: between(since, event.at), leader } as const;
   const last: readonly ExplanationStep[] =
-    set === undefined ? [CAUSE_BEFORE_CHRONICLE] : silent.length > 0 ? [] : [toExplanationStep(past, set)];
-  return [{ claim, event: set, because: [...silent, ...last] }];
+    timerEvent === undefined
+      ? [CAUSE_BEFORE_CHRONICLE]
+      : silenceSteps.length > 0
+        ? []
+        : [toExplanationStep(history, timerEvent)];
+  return [{ claim, event: timerEvent, because: [...silenceSteps, ...last] }];
 }
 
 /** The first of the failed elections in a row that a replica had before `event`; undefined if there was none. */
-function firstFailedElection(past: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
+function firstFailedElection(history: ChronicleIndex, event: ChronicleEvent): ChronicleEvent | undefined {
   let first: ChronicleEvent | undefined;
-  for (let set = findTimerOrigin(past, event); factOf(set, "electionStarted") !== undefined; ) {
-    first = set;
-    set = first === undefined ? undefined : findTimerOrigin(past, first);
+  for (let timerEvent = findTimerOrigin(history, event); factOf(timerEvent, "electionStarted") !== undefined; ) {
+    first = timerEvent;
+    timerEvent = first === undefined ? undefined : findTimerOrigin(history, first);
   }
   return first;
 }
 
 /** One step for all failed elections before `event`, with the refused votes and lost messages of the last one. */
 function failedElectionsStep(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   first: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
 ): ExplanationStep {
-  const last = findTimerOrigin(past, event) ?? first;
+  const last = findTimerOrigin(history, event) ?? first;
   const term = factOf(last, "electionStarted")?.term ?? 0;
-  const steps = past.replicas.flatMap((other): readonly ExplanationStep[] => {
-    if (other === who) return [];
-    const isIt = (told: ChronicleEvent) => {
-      const fact = factOf(told, "voteRefused");
-      return fact?.candidate === who && fact.term === term;
+  const steps = history.replicas.flatMap((voter): readonly ExplanationStep[] => {
+    if (voter === replica) return [];
+    const isIt = (reported: ChronicleEvent) => {
+      const fact = factOf(reported, "voteRefused");
+      return fact?.candidate === replica && fact.term === term;
     };
-    const refused = past.last(other, event, isIt);
-    if (refused !== undefined) return [factStep(past, refused, "voteRefused")];
-    return lostBetween(past, who, other, last.at, event.at);
+    const refused = history.last(voter, event, isIt);
+    if (refused !== undefined) return [factStep(history, refused, "voteRefused")];
+    return lostBetween(history, replica, voter, last.at, event.at);
   });
   const claim = {
     kind: "failedElections",
-    who,
+    who: replica,
     from: factOf(first, "electionStarted")?.term ?? term,
     to: term,
   } as const;
-  return { claim, event: last, because: [...steps, factStep(past, first, "electionStarted")] };
+  return { claim, event: last, because: [...steps, factStep(history, first, "electionStarted")] };
 }
 
-/** Reasons why the leader `who` stepped down: another replica had a higher term, or too few replicas answered. */
+/** Reasons why the leader `replica` stepped down: another replica had a higher term, or too few replicas answered. */
 export function stepDownReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   fact: FactOf<"steppedDown">,
 ) {
-  const from = past.received(event)?.from;
+  const from = history.received(event)?.from;
   if (fact.reason === "noQuorum") {
-    const others = past.replicas.filter((id) => id !== who);
-    return others.flatMap((id) => explainSilence(past, id, who, past.chronicle.from, event.at));
+    const otherReplicas = history.replicas.filter((id) => id !== replica);
+    return otherReplicas.flatMap((id) => explainSilence(history, id, replica, history.chronicle.from, event.at));
   }
   if (from === undefined || !isReplica(from)) return [CAUSE_BEFORE_CHRONICLE];
-  const raised = past.last(from, event, (other) => {
-    const campaign = factOf(other, "electionStarted");
-    const led = factOf(other, "becameLeader");
-    return (campaign?.preVote === false && campaign.term === fact.newTerm) || led?.term === fact.newTerm;
+  const campaignEvent = history.last(from, event, (candidate) => {
+    const campaign = factOf(candidate, "electionStarted");
+    const victory = factOf(candidate, "becameLeader");
+    return (campaign?.preVote === false && campaign.term === fact.newTerm) || victory?.term === fact.newTerm;
   });
-  const kind = factOf(raised, "becameLeader")?.term === fact.newTerm ? "becameLeader" : "electionStarted";
-  return [factStep(past, raised, kind)];
+  const kind = factOf(campaignEvent, "becameLeader")?.term === fact.newTerm ? "becameLeader" : "electionStarted";
+  return [factStep(history, campaignEvent, kind)];
 }
 
-/** Reasons why `who` refused its vote: the candidate's election, and an earlier vote of `who` in that term. */
+/** Reasons why `replica` refused its vote: the candidate's election, and an earlier vote of `replica` in that term. */
 export function refusalReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   fact: FactOf<"voteRefused">,
 ) {
-  const campaign = campaignStep(past, fact.candidate, fact.term, fact.preVote, event);
-  const isOther = (other: ChronicleEvent) => {
-    const vote = factOf(other, "voteGranted");
-    const own = factOf(other, "electionStarted");
-    return (vote?.term === fact.term && !vote.preVote) || (own?.term === fact.term && !own.preVote);
+  const campaign = campaignStep(history, fact.candidate, fact.term, fact.preVote, event);
+  const isOther = (candidate: ChronicleEvent) => {
+    const vote = factOf(candidate, "voteGranted");
+    const ownCampaign = factOf(candidate, "electionStarted");
+    return (vote?.term === fact.term && !vote.preVote) || (ownCampaign?.term === fact.term && !ownCampaign.preVote);
   };
-  const other = fact.reason === "alreadyVoted" ? past.last(who, event, isOther) : undefined;
-  const kind = factOf(other, "voteGranted") === undefined ? "electionStarted" : "voteGranted";
-  return other === undefined ? [campaign] : [factStep(past, other, kind), campaign];
+  const candidate = fact.reason === "alreadyVoted" ? history.last(replica, event, isOther) : undefined;
+  const kind = factOf(candidate, "voteGranted") === undefined ? "electionStarted" : "voteGranted";
+  return candidate === undefined ? [campaign] : [factStep(history, candidate, kind), campaign];
 }

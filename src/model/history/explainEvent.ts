@@ -28,26 +28,29 @@ import { isLeaderlessChronicle } from "./leaderlessItemHistory.ts";
 
 /** The direct reasons for `claim`, a statement about `event`, as steps of an explanation. */
 export function findDirectReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   claim: Claim,
 ): readonly ExplanationStep[] {
   switch (claim.kind) {
     case "fact":
       return (
-        (past.chronicle.controller && controllerReasons(past, event, claim.fact)) ??
-        factReasons(past, event, claim.fact)
+        (history.chronicle.controller && controllerReasons(history, event, claim.fact)) ??
+        factReasons(history, event, claim.fact)
       );
     case "committed":
-      return [...commitReasons(past, event, claim.who, claim.index), ...explainNotAwaited(past, event, claim.who)];
+      return [
+        ...commitReasons(history, event, claim.who, claim.index),
+        ...explainNotAwaited(history, event, claim.who),
+      ];
     case "stored":
-      return storeReasons(past, event);
+      return storeReasons(history, event);
     case "beats":
-      return [leaderStep(past, claim.who, claim.term, event)];
+      return [leaderStep(history, claim.who, claim.term, event)];
     case "arrived":
     case "sent": {
-      const sender = past.event(claim.message.sentIn);
-      return sender === undefined || sender === event ? [CAUSE_BEFORE_CHRONICLE] : [toExplanationStep(past, sender)];
+      const sender = history.event(claim.message.sentIn);
+      return sender === undefined || sender === event ? [CAUSE_BEFORE_CHRONICLE] : [toExplanationStep(history, sender)];
     }
     default:
       return [];
@@ -55,129 +58,142 @@ export function findDirectReasons(
 }
 
 function commitReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   index: number,
 ): readonly ExplanationStep[] {
   if (event.standing?.role !== "leader") {
-    const from = past.received(event)?.from;
-    const told = from !== undefined && isReplica(from) ? past.committed(from, index, event) : undefined;
-    return [told === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(past, told)];
+    const from = history.received(event)?.from;
+    const leaderCommit = from !== undefined && isReplica(from) ? history.committed(from, index, event) : undefined;
+    return [leaderCommit === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(history, leaderCommit)];
   }
-  return knownCopies(past, event, who, index).flatMap((id): ExplanationStep[] => {
-    const sender = past.event(past.received(confirmingEvent(past, event, who, id, index) ?? event)?.sentIn);
+  return knownCopies(history, event, replica, index).flatMap((id): ExplanationStep[] => {
+    const sender = history.event(
+      history.received(confirmingEvent(history, event, replica, id, index) ?? event)?.sentIn,
+    );
     const version = event.standing?.logEnd;
-    const entry = entryAt(past, event, who, index) ?? version;
-    const stored = entry === undefined ? undefined : past.stored(id, entry, sender ?? event);
-    if (entry === undefined || (stored === undefined && id === who)) return [];
+    const entry = entryAt(history, event, replica, index) ?? version;
+    const stored = entry === undefined ? undefined : history.stored(id, entry, sender ?? event);
+    if (entry === undefined || (stored === undefined && id === replica)) return [];
     if (stored === undefined) return [CAUSE_BEFORE_CHRONICLE];
     const claim = { kind: "stored", who: id, version: entry } as const;
-    return [{ claim, event: stored, message: past.received(stored) }];
+    return [{ claim, event: stored, message: history.received(stored) }];
   });
 }
 
-/** Version of the log entry that `who` had at `index` when that entry was the last one; undefined if not known. */
-function entryAt(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId, index: number) {
-  const appended = past.last(who, event, ({ standing }) => standing?.logEnd.logIndex === index);
-  return appended?.standing?.logEnd;
+/** Version of the log entry that `replica` had at `index` when that entry was the last one; undefined if not known. */
+function entryAt(history: ChronicleIndex, event: ChronicleEvent, replica: ReplicaId, index: number) {
+  const appendEvent = history.last(replica, event, ({ standing }) => standing?.logEnd.logIndex === index);
+  return appendEvent?.standing?.logEnd;
 }
 
-function storeReasons(past: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
-  const message = past.received(event);
+function storeReasons(history: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
+  const message = history.received(event);
   if (contentOf(message, "writeRequest") !== undefined) {
-    const asked = past.event(message?.sentIn);
-    return [asked === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(past, asked)];
+    const sendEvent = history.event(message?.sentIn);
+    return [sendEvent === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(history, sendEvent)];
   }
   const entry = contentOf(message, "appendEntries")?.entries.at(-1);
   const from = message?.from;
   if (entry === undefined || from === undefined || !isReplica(from)) return [];
   const version = event.standing?.logEnd;
-  const sender = past.event(message?.sentIn);
-  const stored = past.stored(from, { term: entry[0], logIndex: entry[1] }, sender ?? event);
-  const first = sender !== undefined && past.received(sender)?.content.kind === "writeRequest" ? sender : stored;
+  const sender = history.event(message?.sentIn);
+  const stored = history.stored(from, { term: entry[0], logIndex: entry[1] }, sender ?? event);
+  const first = sender !== undefined && history.received(sender)?.content.kind === "writeRequest" ? sender : stored;
   if (first === undefined || version === undefined) return [CAUSE_BEFORE_CHRONICLE];
   return first.facts.length > 0
-    ? [toExplanationStep(past, first)]
-    : [{ claim: { kind: "stored", who: from, version }, event: first, message: past.received(first) }];
+    ? [toExplanationStep(history, first)]
+    : [{ claim: { kind: "stored", who: from, version }, event: first, message: history.received(first) }];
 }
 
 function replicaReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
-  who: ReplicaId,
+  replica: ReplicaId,
   fact: ClusterEvent["fact"],
 ): readonly ExplanationStep[] {
   switch (fact.kind) {
     case "becameLeader":
       if (fact.votes.length === 0) return [];
-      return [...voteSteps(past, event, who, fact.term, false), campaignStep(past, who, fact.term, false, event)];
+      return [
+        ...voteSteps(history, event, replica, fact.term, false),
+        campaignStep(history, replica, fact.term, false, event),
+      ];
     case "voteGranted":
-      return [{ ...campaignStep(past, fact.candidate, fact.term, fact.preVote, event), message: past.received(event) }];
+      return [
+        { ...campaignStep(history, fact.candidate, fact.term, fact.preVote, event), message: history.received(event) },
+      ];
     case "voteRefused":
-      return refusalReasons(past, event, who, fact);
+      return refusalReasons(history, event, replica, fact);
     case "electionStarted":
-      return electionReasons(past, event, who, fact);
+      return electionReasons(history, event, replica, fact);
     case "steppedDown":
-      return fact.reason === "removed" ? [changeStep(past, event)] : stepDownReasons(past, event, who, fact);
+      return fact.reason === "removed" ? [changeStep(history, event)] : stepDownReasons(history, event, replica, fact);
     case "membersCommitted":
     case "changeDone":
     case "removalHeard":
-      return [changeStep(past, event)];
+      return [changeStep(history, event)];
     case "membersWritten":
     case "changeRefused":
       return [
         factStep(
-          past,
-          past.lastCommand(MEMBERSHIP_COMMANDS, event, () => true),
+          history,
+          history.lastCommand(MEMBERSHIP_COMMANDS, event, () => true),
           "commandDone",
         ),
       ];
     case "leaderHeard":
-      return [leaderStep(past, fact.leader, fact.term, event)];
+      return [leaderStep(history, fact.leader, fact.term, event)];
     case "rolledBack": {
       const leader = event.standing?.leader;
       const term = event.standing?.term ?? fact.term;
-      const kept = past.standingBefore(event)?.logEnd;
-      const stored = kept === undefined ? undefined : past.stored(who, kept, event);
-      const own: readonly ExplanationStep[] =
-        stored === undefined || kept === undefined
+      const previousLogEnd = history.standingBefore(event)?.logEnd;
+      const stored = previousLogEnd === undefined ? undefined : history.stored(replica, previousLogEnd, event);
+      const localSteps: readonly ExplanationStep[] =
+        stored === undefined || previousLogEnd === undefined
           ? []
-          : [{ claim: { kind: "stored", who, version: kept }, event: stored, message: past.received(stored) }];
-      return [...(leader === undefined ? [] : [leaderStep(past, leader, term, event)]), ...own];
+          : [
+              {
+                claim: { kind: "stored", who: replica, version: previousLogEnd },
+                event: stored,
+                message: history.received(stored),
+              },
+            ];
+      return [...(leader === undefined ? [] : [leaderStep(history, leader, term, event)]), ...localSteps];
     }
     case "transferStarted":
     case "transferFailed":
-      return [factStep(past, past.lastFault(["transfer"], fact.to, event), "commandDone")];
+      return [factStep(history, history.lastFault(["transfer"], fact.to, event), "commandDone")];
     case "promoted":
-      return [factStep(past, past.lastFault(["promote", "forceNewCluster"], who, event), "commandDone")];
+      return [factStep(history, history.lastFault(["promote", "forceNewCluster"], replica, event), "commandDone")];
     case "damageFound":
-      return [factStep(past, past.lastFault(["corrupt"], who, event), "commandDone")];
+      return [factStep(history, history.lastFault(["corrupt"], replica, event), "commandDone")];
     case "snapshotInstalled": {
-      const leader = past.received(event)?.from;
+      const leader = history.received(event)?.from;
       if (leader === undefined) return [];
-      const isIt = (other: ChronicleEvent) => factOf(other, "snapshotOffered")?.to === who;
-      return [factStep(past, past.last(leader, event, isIt), "snapshotOffered")];
+      const isIt = (candidate: ChronicleEvent) => factOf(candidate, "snapshotOffered")?.to === replica;
+      return [factStep(history, history.last(leader, event, isIt), "snapshotOffered")];
     }
     case "letterKept":
-      return explainMissingAck(past, who, fact.for, event.at);
+      return explainMissingAck(history, replica, fact.for, event.at);
     case "lettersHandedOver":
-      return explainReconnection(past, fact.to, event);
+      return explainReconnection(history, fact.to, event);
     case "writeRefused": {
       const { leader } = fact;
-      const begun = past.last(who, event, (other) =>
-        Boolean(factOf(other, "takeoverStarted") ?? factOf(other, "transferStarted")),
+      const startEvent = history.last(replica, event, (candidate) =>
+        Boolean(factOf(candidate, "takeoverStarted") ?? factOf(candidate, "transferStarted")),
       );
-      const own = factOf(begun, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
-      const kind = leader === undefined ? "electionStarted" : leader === who ? own : "leaderHeard";
-      const told = past.last(who, event, (other) => {
-        const known = factOf(other, kind);
+      const startKind = factOf(startEvent, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
+      const kind = leader === undefined ? "electionStarted" : leader === replica ? startKind : "leaderHeard";
+      const leaderCommit = history.last(replica, event, (candidate) => {
+        const known = factOf(candidate, kind);
         return known !== undefined && (known.kind !== "leaderHeard" || known.leader === leader);
       });
-      return [factStep(past, told, kind)];
+      return [factStep(history, leaderCommit, kind)];
     }
     default:
-      return senderStep(past, event);
+      return senderStep(history, event);
   }
 }
 
@@ -192,43 +208,43 @@ const MEMBERSHIP_COMMANDS = [
 ] as const;
 
 /** The step for the last membership change that a leader wrote up to `event`. */
-function changeStep(past: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
-  const isIt = (other: ChronicleEvent) =>
-    other !== event && past.isBefore(other, event) && factOf(other, "membersWritten") !== undefined;
-  return factStep(past, past.chronicle.events.findLast(isIt), "membersWritten");
+function changeStep(history: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
+  const isIt = (candidate: ChronicleEvent) =>
+    candidate !== event && history.isBefore(candidate, event) && factOf(candidate, "membersWritten") !== undefined;
+  return factStep(history, history.chronicle.events.findLast(isIt), "membersWritten");
 }
 
 function clientReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   fact: ClusterEvent["fact"],
 ): readonly ExplanationStep[] {
   switch (fact.kind) {
     case "writeAcknowledged": {
-      if (isLeaderlessChronicle(past)) return [copiedStep(past, event, fact.operation.id, fact.version)];
-      const leader = past.received(event)?.from;
+      if (isLeaderlessChronicle(history)) return [copiedStep(history, event, fact.operation.id, fact.version)];
+      const leader = history.received(event)?.from;
       if (leader === undefined || !isReplica(leader)) return [CAUSE_BEFORE_CHRONICLE];
-      const committed = past.committed(leader, fact.version.logIndex, event);
+      const committed = history.committed(leader, fact.version.logIndex, event);
       if (committed === undefined) return [CAUSE_BEFORE_CHRONICLE];
       const index = fact.version.logIndex;
-      const copies = knownCopies(past, committed, leader, index);
+      const holders = knownCopies(history, committed, leader, index);
       return [
-        ...explainDelayedCommit(past, committed, leader, fact.version),
-        { claim: { kind: "committed", who: leader, index, copies }, event: committed },
+        ...explainDelayedCommit(history, committed, leader, fact.version),
+        { claim: { kind: "committed", who: leader, index, copies: holders }, event: committed },
       ];
     }
     case "writeUnknown":
     case "writeFailed":
     case "unanswered":
-      return unansweredReasons(past, event, fact.requestId);
+      return unansweredReasons(history, event, fact.requestId);
     case "redirected":
-      return [factStep(past, past.event(past.received(event)?.sentIn), "writeRefused")];
+      return [factStep(history, history.event(history.received(event)?.sentIn), "writeRefused")];
     case "answered": {
-      if (isLeaderlessChronicle(past)) return leaderlessAnswerReasons(past, event, fact);
-      const missed = explainStaleAnswer(past, event, fact);
-      if (missed.length > 0) return missed;
-      const asked = past.event(past.received(event)?.sentIn);
-      return asked === undefined ? [CAUSE_BEFORE_CHRONICLE] : senderStep(past, asked);
+      if (isLeaderlessChronicle(history)) return leaderlessAnswerReasons(history, event, fact);
+      const staleSteps = explainStaleAnswer(history, event, fact);
+      if (staleSteps.length > 0) return staleSteps;
+      const sendEvent = history.event(history.received(event)?.sentIn);
+      return sendEvent === undefined ? [CAUSE_BEFORE_CHRONICLE] : senderStep(history, sendEvent);
     }
     default:
       return [];
@@ -237,33 +253,34 @@ function clientReasons(
 
 /** Explains a violation in a leaderless cluster: a lost write, a stale read or a resurrected item. */
 function explainLeaderlessViolation(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   { item }: FactOf<"verdictBroken">,
 ): readonly ExplanationStep[] {
-  const lost = factOf(event, "writeLost");
-  if (lost !== undefined) return explainLeaderlessLoss(past, event, lost);
-  const answered = factOf(event, "answered");
-  if (answered !== undefined) return leaderlessAnswerReasons(past, event, answered);
-  return item === undefined ? [] : explainResurrection(past, event, item);
+  const lossFact = factOf(event, "writeLost");
+  if (lossFact !== undefined) return explainLeaderlessLoss(history, event, lossFact);
+  const answerFact = factOf(event, "answered");
+  if (answerFact !== undefined) return leaderlessAnswerReasons(history, event, answerFact);
+  return item === undefined ? [] : explainResurrection(history, event, item);
 }
 
 function factReasons(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   { source, fact, at }: ClusterEvent,
 ): readonly ExplanationStep[] {
-  if (source === "client") return clientReasons(past, event, fact);
+  if (source === "client") return clientReasons(history, event, fact);
   if (source === "replica" && event.who !== undefined && isReplica(event.who)) {
-    return replicaReasons(past, event, event.who, fact);
+    return replicaReasons(history, event, event.who, fact);
   }
-  const leads = !isLeaderlessChronicle(past);
+  const hasLeader = !isLeaderlessChronicle(history);
   if (fact.kind === "writeLost")
-    return leads ? explainLostWrite(past, event, fact) : explainLeaderlessLoss(past, event, fact);
+    return hasLeader ? explainLostWrite(history, event, fact) : explainLeaderlessLoss(history, event, fact);
   if (fact.kind !== "verdictBroken") return [];
-  if (!leads) return explainLeaderlessViolation(past, event, fact);
+  if (!hasLeader) return explainLeaderlessViolation(history, event, fact);
   // The other facts of the event are the reasons; without other facts, the event that caused this event is.
-  const others = event.facts.filter((told) => told.fact.kind !== "verdictBroken" && told.at === at);
-  if (others.length > 0) return others.map((told): ExplanationStep => ({ claim: { kind: "fact", fact: told }, event }));
-  return senderStep(past, event);
+  const otherFacts = event.facts.filter((reported) => reported.fact.kind !== "verdictBroken" && reported.at === at);
+  if (otherFacts.length > 0)
+    return otherFacts.map((reported): ExplanationStep => ({ claim: { kind: "fact", fact: reported }, event }));
+  return senderStep(history, event);
 }

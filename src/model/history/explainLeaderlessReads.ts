@@ -27,36 +27,44 @@ function operationOf({ content }: ChronicleMessage, kind: LeaderlessMessage["kin
   return content.kind === kind && "operation" in content ? content.operation : undefined;
 }
 
-/** The answer that a client received in the event `heard`; undefined if the question is older than the chronicle. */
+/** The answer that a client received in `receiveEvent`; undefined if the question is older than the chronicle. */
 function reconstructAnswer(
-  past: ChronicleIndex,
-  heard: ChronicleEvent,
+  history: ChronicleIndex,
+  receiveEvent: ChronicleEvent,
   { requestId, question }: FactOf<"answered">,
 ): Answer | undefined {
-  const event = past.event(past.received(heard)?.sentIn);
-  const { who: by, peerEffects } = event ?? {};
-  if (event === undefined || peerEffects === undefined || by === undefined || !isReplica(by)) return undefined;
+  const event = history.event(history.received(receiveEvent)?.sentIn);
+  const { who: coordinator, peerEffects } = event ?? {};
+  if (event === undefined || peerEffects === undefined || coordinator === undefined || !isReplica(coordinator))
+    return undefined;
   const { cluster } = peerEffects;
-  const request = past.chronicle.messages.findLast(
-    (message) => message.to === by && contentOf(message, "readRequest")?.requestId === requestId,
+  const request = history.chronicle.messages.findLast(
+    (message) => message.to === coordinator && contentOf(message, "readRequest")?.requestId === requestId,
   );
-  const [asked, begun] = [past.event(request?.sentIn), request?.arrivedIn];
-  if (asked === undefined || begun === undefined) return undefined;
-  const isBegun = (id: number | undefined) => id !== undefined && (id === begun || past.event(id)?.continues === begun);
+  const [requestEvent, startEventId] = [history.event(request?.sentIn), request?.arrivedIn];
+  if (requestEvent === undefined || startEventId === undefined) return undefined;
+  const isBegun = (id: number | undefined) =>
+    id !== undefined && (id === startEventId || history.event(id)?.continues === startEventId);
   const [kind, reply] =
     question === "get" ? (["askVersions", "heldVersions"] as const) : (["askNearest", "heldNearest"] as const);
-  const operation = past.chronicle.messages
-    .map((message) => (message.from === by && isBegun(message.sentIn) ? operationOf(message, kind) : undefined))
-    .find((found) => found !== undefined);
-  const replies = past.chronicle.messages.flatMap((message) => {
-    const arrived = past.event(message.arrivedIn);
-    const isOne = message.to === by && operationOf(message, reply) === operation && operation !== undefined;
-    return isOne && arrived !== undefined && !past.isBefore(event, arrived) ? [{ arrived, from: message.from }] : [];
+  const operation = history.chronicle.messages
+    .map((message) =>
+      message.from === coordinator && isBegun(message.sentIn) ? operationOf(message, kind) : undefined,
+    )
+    .find((value) => value !== undefined);
+  const replies = history.chronicle.messages.flatMap((message) => {
+    const arrivalEvent = history.event(message.arrivedIn);
+    const isOne = message.to === coordinator && operationOf(message, reply) === operation && operation !== undefined;
+    return isOne && arrivalEvent !== undefined && !history.isBefore(event, arrivalEvent)
+      ? [{ arrived: arrivalEvent, from: message.from }]
+      : [];
   });
-  const others = replies.sort((a, b) => (past.isBefore(a.arrived, b.arrived) ? -1 : 1)).map(({ from }) => from);
-  const counting = quorumReplicasFor(cluster, by);
-  const counted = [by, ...others].filter((one: Address): one is ReplicaId => isReplica(one) && counting.includes(one));
-  return { event, cluster, who: [...new Set(counted)].slice(0, cluster.readQuorum), asked };
+  const responders = replies.sort((a, b) => (history.isBefore(a.arrived, b.arrived) ? -1 : 1)).map(({ from }) => from);
+  const quorumReplicas = quorumReplicasFor(cluster, coordinator);
+  const countedReplicas = [coordinator, ...responders].filter(
+    (address: Address): address is ReplicaId => isReplica(address) && quorumReplicas.includes(address),
+  );
+  return { event, cluster, who: [...new Set(countedReplicas)].slice(0, cluster.readQuorum), asked: requestEvent };
 }
 
 /** A write that an answer should have shown, but did not. */
@@ -69,24 +77,26 @@ interface MissedVersion {
 }
 
 /**
- * A write that is newer in real time than the version `shown`, and that the answer therefore missed; undefined if there
+ * A write that is newer in real time than `returnedVersion`, and that the answer therefore missed; undefined if there
  * is none.
  */
 function findMissedVersion(
   item: ItemHistory,
   client: Address | undefined,
   { asked }: Answer,
-  shown: Version,
+  returnedVersion: Version,
 ): MissedVersion | undefined {
   const { past, id } = item;
-  const began = (version: Version) => {
+  const startTimeOf = (version: Version) => {
     const requestId = item.taking(version)?.took.requestId;
     return past.chronicle.messages.find((message) => contentOf(message, "writeRequest")?.requestId === requestId)
       ?.sentAt;
   };
-  const shownIn = item.taking(shown);
-  const ended = shownIn === undefined ? -1 : (item.acknowledged(shown, asked.at)?.at ?? Number.POSITIVE_INFINITY);
-  const isAfter = (version: Version) => !isSameWrite(version, shown) && (began(version) ?? -1) > ended;
+  const shownIn = item.taking(returnedVersion);
+  const acknowledgedAt =
+    shownIn === undefined ? -1 : (item.acknowledged(returnedVersion, asked.at)?.at ?? Number.POSITIVE_INFINITY);
+  const isAfter = (version: Version) =>
+    !isSameWrite(version, returnedVersion) && (startTimeOf(version) ?? -1) > acknowledgedAt;
   const acknowledged = item.takings.filter(({ took }) => item.acknowledged(took.version, asked.at) !== undefined);
   const last = acknowledged.findLast(({ took }) => isAfter(took.version));
   if (last !== undefined) {
@@ -95,43 +105,46 @@ function findMissedVersion(
   }
   // A client may have read the write before its writer hears that it is acknowledged.
   const isOwnRead = (event: ChronicleEvent) => {
-    const read = factOf(event, "answered");
+    const answerFact = factOf(event, "answered");
     const question = past.chronicle.messages.find(
-      (message) => contentOf(message, "readRequest")?.requestId === read?.requestId,
+      (message) => contentOf(message, "readRequest")?.requestId === answerFact?.requestId,
     );
     const { trigger } = past.event(question?.sentIn) ?? {};
-    return read?.question === "get" && trigger?.kind === "ask" && trigger.id === id;
+    return answerFact?.question === "get" && trigger?.kind === "ask" && trigger.id === id;
   };
-  const earlier = client === undefined ? undefined : factOf(past.last(client, asked, isOwnRead), "answered");
-  const before = earlier?.appliedTo;
-  const read = before === undefined || isSameWrite(before, shown) ? undefined : item.taking(before);
-  if (before === undefined || read === undefined) return undefined;
-  const isLater = shownIn === undefined || past.isBefore(shownIn.event, read.event);
-  return isLater ? { version: before, wasRead: true, by: earlier?.by } : undefined;
+  const previousRead = client === undefined ? undefined : factOf(past.last(client, asked, isOwnRead), "answered");
+  const previousVersion = previousRead?.appliedTo;
+  const previousWrite =
+    previousVersion === undefined || isSameWrite(previousVersion, returnedVersion)
+      ? undefined
+      : item.taking(previousVersion);
+  if (previousVersion === undefined || previousWrite === undefined) return undefined;
+  const isLater = shownIn === undefined || past.isBefore(shownIn.event, previousWrite.event);
+  return isLater ? { version: previousVersion, wasRead: true, by: previousRead?.by } : undefined;
 }
 
 function readReasons(
-  past: ChronicleIndex,
-  heard: ChronicleEvent,
+  history: ChronicleIndex,
+  receiveEvent: ChronicleEvent,
   answer: Answer,
-  shown: Version,
+  returnedVersion: Version,
 ): readonly ExplanationStep[] {
   const { event, who, cluster, asked } = answer;
-  const counted: ExplanationStep = { claim: { kind: "counted", who, question: "get" }, event, because: [] };
-  if (asked.trigger.kind !== "ask") return [counted];
-  const item = new ItemHistory(past, asked.trigger.id);
-  const missed = findMissedVersion(item, heard.who, answer, shown);
-  if (missed === undefined) return [counted];
-  const { version, wasRead, by } = missed;
-  const lacking = who.filter((id) => !includesVersion(item.held(id, event) ?? [], version));
+  const quorumStep: ExplanationStep = { claim: { kind: "counted", who, question: "get" }, event, because: [] };
+  if (asked.trigger.kind !== "ask") return [quorumStep];
+  const item = new ItemHistory(history, asked.trigger.id);
+  const missedVersion = findMissedVersion(item, receiveEvent.who, answer, returnedVersion);
+  if (missedVersion === undefined) return [quorumStep];
+  const { version, wasRead, by } = missedVersion;
+  const lackingReplicas = who.filter((id) => !includesVersion(item.held(id, event) ?? [], version));
   const holders = item.holders(version, event);
-  const copies = item.taking(version)?.event.peerEffects?.cluster.writeQuorum ?? cluster.writeQuorum;
-  const remedies = readRemedies(cluster, who[0], { by, wasRead, copies });
-  const reasons = lacking.map((id) => explainMissingVersion(item, id, version, event.at));
+  const writeQuorum = item.taking(version)?.event.peerEffects?.cluster.writeQuorum ?? cluster.writeQuorum;
+  const remedies = readRemedies(cluster, who[0], { by, wasRead, copies: writeQuorum });
+  const reasons = lackingReplicas.map((id) => explainMissingVersion(item, id, version, event.at));
   const clocks = reasons.find((steps) => steps.some(({ claim }) => claim.kind === "outstamped"));
-  if (clocks !== undefined) return [counted, ...clocks];
-  const claim = { kind: "missedBy", id: item.id, who: lacking, holders, wasRead } as const;
-  return [counted, { claim, event, because: reasons.flat() }, ...remedyStep(remedies)];
+  if (clocks !== undefined) return [quorumStep, ...clocks];
+  const claim = { kind: "missedBy", id: item.id, who: lackingReplicas, holders, wasRead } as const;
+  return [quorumStep, { claim, event, because: reasons.flat() }, ...remedyStep(remedies)];
 }
 
 function searchReasons({ event, who, cluster }: Answer): readonly ExplanationStep[] {
@@ -146,13 +159,13 @@ function searchReasons({ event, who, cluster }: Answer): readonly ExplanationSte
   ];
 }
 
-/** Reasons for the answer that a client received in the event `heard`. */
+/** Reasons for the answer that a client received in `receiveEvent`. */
 export function leaderlessAnswerReasons(
-  past: ChronicleIndex,
-  heard: ChronicleEvent,
+  history: ChronicleIndex,
+  receiveEvent: ChronicleEvent,
   fact: FactOf<"answered">,
 ): readonly ExplanationStep[] {
-  const answer = reconstructAnswer(past, heard, fact);
+  const answer = reconstructAnswer(history, receiveEvent, fact);
   if (answer === undefined) return [CAUSE_BEFORE_CHRONICLE];
-  return fact.question === "get" ? readReasons(past, heard, answer, fact.appliedTo) : searchReasons(answer);
+  return fact.question === "get" ? readReasons(history, receiveEvent, answer, fact.appliedTo) : searchReasons(answer);
 }

@@ -26,20 +26,20 @@ import { copyRemedies, remedyStep, stampRemedies } from "./leaderlessRemedies.ts
 
 /** A step about the stamp that a coordinator gave to a write, and the command that had set the coordinator's clock. */
 function stampedStep(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   which: "older" | "newer",
   version: Version,
-  taking: AcceptedWrite | undefined,
+  write: AcceptedWrite | undefined,
 ): ExplanationStep {
   const { stamp } = version;
-  if (stamp === undefined || taking === undefined) return CAUSE_BEFORE_CHRONICLE;
-  const { event, took } = taking;
-  const { coordinator: who } = stamp;
+  if (stamp === undefined || write === undefined) return CAUSE_BEFORE_CHRONICLE;
+  const { event, took } = write;
+  const { coordinator: replica } = stamp;
   const { clockAhead } = took;
-  const claim = { kind: "stamped", which, who, takenAt: event.at, stamp: stamp.at, clockAhead } as const;
+  const claim = { kind: "stamped", which, who: replica, takenAt: event.at, stamp: stamp.at, clockAhead } as const;
   if (clockAhead === 0) return { claim, event, because: [] };
-  const set = past.lastFault(["clock"], who, event);
-  return { claim, event, because: [factStep(past, set, "commandDone")] };
+  const clockEvent = history.lastFault(["clock"], replica, event);
+  return { claim, event, because: [factStep(history, clockEvent, "commandDone")] };
 }
 
 /** True if a write's stamp differs from the true time by over 1 ms, because the clock of some coordinator was wrong. */
@@ -51,40 +51,46 @@ function hasSkewedStamp({ event, took: { version } }: AcceptedWrite): boolean {
 function explainStampInversion(
   item: ItemHistory,
   version: Version,
-  rival: Version,
+  rivalVersion: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
   const { past, id } = item;
-  const [newer, older] = [item.taking(version), item.taking(rival)];
-  const where = item.holders(rival, at);
-  const cluster = newer?.event.peerEffects?.cluster;
-  const copies = older?.event.peerEffects?.cluster.writeQuorum;
-  const isWrong = [newer, older].some((taking) => taking !== undefined && hasSkewedStamp(taking));
+  const [newerWrite, olderWrite] = [item.taking(version), item.taking(rivalVersion)];
+  const holders = item.holders(rivalVersion, at);
+  const cluster = newerWrite?.event.peerEffects?.cluster;
+  const writeQuorum = olderWrite?.event.peerEffects?.cluster.writeQuorum;
+  const isWrong = [newerWrite, olderWrite].some((write) => write !== undefined && hasSkewedStamp(write));
   const remedies =
-    cluster === undefined || copies === undefined
+    cluster === undefined || writeQuorum === undefined
       ? []
-      : stampRemedies(cluster, version.stamp?.coordinator, copies, isWrong);
+      : stampRemedies(cluster, version.stamp?.coordinator, writeQuorum, isWrong);
   return [
-    { claim: { kind: "outstamped", id, where }, event: newer?.event, because: [] },
-    stampedStep(past, "older", rival, older),
-    stampedStep(past, "newer", version, newer),
+    { claim: { kind: "outstamped", id, where: holders }, event: newerWrite?.event, because: [] },
+    stampedStep(past, "older", rivalVersion, olderWrite),
+    stampedStep(past, "newer", version, newerWrite),
     ...remedyStep(remedies),
   ];
 }
 
-/** A step for the last command up to `at` that removed data from the disk of `who`; empty if there is none. */
-function diskLostStep(past: ChronicleIndex, who: ReplicaId, at: Micros): readonly ExplanationStep[] {
-  const last = past.lastFault(["wipe", "crash", "corrupt"], who, at);
+/** A step for the last command up to `at` that removed data from the disk of `replica`; empty if there is none. */
+function diskLostStep(history: ChronicleIndex, replica: ReplicaId, at: Micros): readonly ExplanationStep[] {
+  const last = history.lastFault(["wipe", "crash", "corrupt"], replica, at);
   const kind = factOf(last, "commandDone")?.command.kind;
   if (last === undefined) return [];
-  const how = kind === "wipe" ? "wiped" : kind === "corrupt" ? "damaged" : "crashed";
-  return [{ claim: { kind: "diskLost", who, how }, event: last, because: [factStep(past, last, "commandDone")] }];
+  const cause = kind === "wipe" ? "wiped" : kind === "corrupt" ? "damaged" : "crashed";
+  return [
+    {
+      claim: { kind: "diskLost", who: replica, how: cause },
+      event: last,
+      because: [factStep(history, last, "commandDone")],
+    },
+  ];
 }
 
 /** The messages that carried `version` of the item `id` to a replica. */
-function messagesCarrying(past: ChronicleIndex, id: string, version: Version): readonly ChronicleMessage[] {
-  return past.chronicle.messages.filter(({ carries = [] }) =>
-    carries.some(([item, carried]) => item === id && isSameWrite(carried, version)),
+function messagesCarrying(history: ChronicleIndex, id: string, version: Version): readonly ChronicleMessage[] {
+  return history.chronicle.messages.filter(({ carries = [] }) =>
+    carries.some(([item, carriedVersion]) => item === id && isSameWrite(carriedVersion, version)),
   );
 }
 
@@ -95,95 +101,109 @@ function copiesLostStep(
   at: Micros,
 ): readonly ExplanationStep[] {
   const from = took.version.stamp?.coordinator;
-  const lost = messagesCarrying(past, id, took.version).filter(
+  const lostMessages = messagesCarrying(past, id, took.version).filter(
     (message) => message.lost !== undefined && message.from === from && message.sentAt <= at,
   );
-  const message = lost.at(-1);
+  const message = lostMessages.at(-1);
   if (from === undefined || message === undefined) return [];
-  const to = past.replicas.filter((replica) => lost.some((one) => one.to === replica));
-  return [{ claim: { kind: "copiesLost", from, to }, event, message, because: explainMessageLosses(past, lost, to) }];
+  const to = past.replicas.filter((replica) => lostMessages.some((lostMessage) => lostMessage.to === replica));
+  return [
+    { claim: { kind: "copiesLost", from, to }, event, message, because: explainMessageLosses(past, lostMessages, to) },
+  ];
 }
 
 /** A step that names the replicas with an acknowledged write on disk. Its client heard of that in the event `told`. */
 export function copiedStep(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   told: ChronicleEvent | undefined,
   id: string,
   version: Version,
 ): ExplanationStep {
-  const answer = past.event(past.received(told)?.sentIn);
+  const answer = history.event(history.received(told)?.sentIn);
   if (answer?.peerEffects === undefined) return CAUSE_BEFORE_CHRONICLE;
-  const who = new ItemHistory(past, id).holders(version, answer);
-  return { claim: { kind: "copied", who, needed: answer.peerEffects.cluster.writeQuorum }, event: answer, because: [] };
+  const holders = new ItemHistory(history, id).holders(version, answer);
+  return {
+    claim: { kind: "copied", who: holders, needed: answer.peerEffects.cluster.writeQuorum },
+    event: answer,
+    because: [],
+  };
 }
 
 /** Steps that explain why an acknowledged write is lost in a leaderless cluster. */
 export function explainLeaderlessLoss(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   fact: FactOf<"writeLost">,
 ): readonly ExplanationStep[] {
   const { id, version } = fact;
-  const item = new ItemHistory(past, id);
-  const taking = item.taking(version);
-  if (taking === undefined) return [CAUSE_BEFORE_CHRONICLE];
+  const item = new ItemHistory(history, id);
+  const write = item.taking(version);
+  if (write === undefined) return [CAUSE_BEFORE_CHRONICLE];
   // A write from before the chronicle is known only from the fact of the loss. A chronicle that begins earlier explains
   // it.
-  const earlier = fact.to !== undefined && item.taking(fact.to) === undefined ? fact.to : undefined;
-  const rival = item.rivalOf(version, event.at) ?? earlier;
-  if (rival !== undefined) return explainStampInversion(item, version, rival, event.at);
-  if (item.isForgotten(version, event.at)) return explainResurrection(past, event, id);
+  const earlierVersion = fact.to !== undefined && item.taking(fact.to) === undefined ? fact.to : undefined;
+  const rivalVersion = item.rivalOf(version, event.at) ?? earlierVersion;
+  if (rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, event.at);
+  if (item.isForgotten(version, event.at)) return explainResurrection(history, event, id);
   const told = item.acknowledged(version, event.at);
-  const had = item.onceHeldBy(version, event.at);
-  const gone = had.flatMap((who) => diskLostStep(past, who, event.at));
-  const { cluster } = taking.event.peerEffects ?? {};
+  const formerHolders = item.onceHeldBy(version, event.at);
+  const diskLossSteps = formerHolders.flatMap((replica) => diskLostStep(history, replica, event.at));
+  const { cluster } = write.event.peerEffects ?? {};
   const coordinator = version.stamp?.coordinator;
   return [
-    copiedStep(past, told, id, version),
-    ...copiesLostStep(item, taking, event.at),
-    ...gone,
-    ...remedyStep(cluster === undefined || coordinator === undefined ? [] : copyRemedies(cluster, coordinator, had)),
+    copiedStep(history, told, id, version),
+    ...copiesLostStep(item, write, event.at),
+    ...diskLossSteps,
+    ...remedyStep(
+      cluster === undefined || coordinator === undefined ? [] : copyRemedies(cluster, coordinator, formerHolders),
+    ),
   ];
 }
 
 /** The event in which a deleted item first came back to a disk, from a replica that still had it; else undefined. */
-function findResurrection(past: ChronicleIndex, event: ChronicleEvent, id: string): ChronicleEvent | undefined {
-  const has = ({ peerEffects }: ChronicleEvent, isIt: (change: VersionChange) => boolean) =>
+function findResurrection(history: ChronicleIndex, event: ChronicleEvent, id: string): ChronicleEvent | undefined {
+  const hasChange = ({ peerEffects }: ChronicleEvent, isIt: (change: VersionChange) => boolean) =>
     peerEffects?.changed.some((change) => change.id === id && isIt(change)) === true;
-  const brings = (other: ChronicleEvent) =>
-    other.who !== undefined &&
-    past.received(other)?.carries !== undefined &&
-    has(other, ({ before, after: held }) => before.length === 0 && held.length > 0) &&
-    past.last(other.who, other, (earlier) => has(earlier, ({ after: held }) => held.length === 0)) !== undefined;
-  let back = past.chronicle.events.findLast((other) => !past.isBefore(event, other) && brings(other));
+  const restoresItem = (candidate: ChronicleEvent) =>
+    candidate.who !== undefined &&
+    history.received(candidate)?.carries !== undefined &&
+    hasChange(candidate, ({ before, after: versions }) => before.length === 0 && versions.length > 0) &&
+    history.last(candidate.who, candidate, (earlierEvent) =>
+      hasChange(earlierEvent, ({ after: versions }) => versions.length === 0),
+    ) !== undefined;
+  let restoreEvent = history.chronicle.events.findLast(
+    (candidate) => !history.isBefore(event, candidate) && restoresItem(candidate),
+  );
   for (;;) {
-    const from = past.received(back)?.from;
-    const earlier = back === undefined || from === undefined ? undefined : past.last(from, back, brings);
-    if (earlier === undefined) return back;
-    back = earlier;
+    const from = history.received(restoreEvent)?.from;
+    const earlierEvent =
+      restoreEvent === undefined || from === undefined ? undefined : history.last(from, restoreEvent, restoresItem);
+    if (earlierEvent === undefined) return restoreEvent;
+    restoreEvent = earlierEvent;
   }
 }
 
 /** Steps that explain why a deleted item is there again: a replica had kept it, since it had missed the delete. */
 export function explainResurrection(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   id: string,
 ): readonly ExplanationStep[] {
-  const back = findResurrection(past, event, id);
-  const message = past.received(back);
+  const restoreEvent = findResurrection(history, event, id);
+  const message = history.received(restoreEvent);
   // If no message brought the item, a replica still had it when it was started again.
-  const who = message?.from ?? commandTargetOf(past.lastCommand(["restart", "wipe"], event.at, () => true));
-  const { peerEffects } = back ?? past.chronicle.events.findLast((other) => other.peerEffects !== undefined) ?? {};
-  if (who === undefined || peerEffects === undefined) return [CAUSE_BEFORE_CHRONICLE];
+  const source = message?.from ?? commandTargetOf(history.lastCommand(["restart", "wipe"], event.at, () => true));
+  const { peerEffects } =
+    restoreEvent ?? history.chronicle.events.findLast((candidate) => candidate.peerEffects !== undefined) ?? {};
+  if (source === undefined || peerEffects === undefined) return [CAUSE_BEFORE_CHRONICLE];
   const { tombstoneGrace: remembered } = leaderlessConfigOf(peerEffects.cluster);
-  const away = past.lastCommand(["crash", "pause", "isolate", "partition"], event.at, (command) =>
-    "groups" in command ? command.groups.some((group) => group.includes(who)) : command.replicaId === who,
+  const outageEvent = history.lastCommand(["crash", "pause", "isolate", "partition"], event.at, (command) =>
+    "groups" in command ? command.groups.some((group) => group.includes(source)) : command.replicaId === source,
   );
-  const claim = { kind: "cameBack", id, from: who, remembered } as const;
+  const claim = { kind: "cameBack", id, from: source, remembered } as const;
   return [
-    { claim, event: back ?? event, message, because: [] },
-    factStep(past, away, "commandDone"),
+    { claim, event: restoreEvent ?? event, message, because: [] },
+    factStep(history, outageEvent, "commandDone"),
     ...remedyStep([{ kind: "longerMemory" }]),
   ];
 }
@@ -194,91 +214,105 @@ function commandTargetOf(event: ChronicleEvent | undefined): ReplicaId | undefin
   return command !== undefined && "replicaId" in command ? command.replicaId : undefined;
 }
 
-/** Steps that explain why the replica `who` did not have `version` at time `at`. */
+/** Steps that explain why `replica` did not have `version` at time `at`. */
 export function explainMissingVersion(
   item: ItemHistory,
-  who: ReplicaId,
+  replica: ReplicaId,
   version: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
   const { past, id } = item;
-  const stopped =
-    findCrashCommand(past, who, at) ?? findPauseCommand(past, who, at) ?? findRefuseWritesCommand(past, who, at);
-  if (stopped !== undefined)
-    return [factStep(past, stopped, "commandDone"), ...explainPendingHint(item, who, version, at)];
-  const sent = messagesCarrying(past, id, version).filter((message) => message.to === who && message.sentAt <= at);
+  const stopEvent =
+    findCrashCommand(past, replica, at) ??
+    findPauseCommand(past, replica, at) ??
+    findRefuseWritesCommand(past, replica, at);
+  if (stopEvent !== undefined)
+    return [factStep(past, stopEvent, "commandDone"), ...explainPendingHint(item, replica, version, at)];
+  const sentMessages = messagesCarrying(past, id, version).filter(
+    (message) => message.to === replica && message.sentAt <= at,
+  );
   // A coordinator sends no message to itself.
   const hasHeard =
-    version.stamp?.coordinator === who || sent.some((message) => message.lost === undefined && message.arrivesAt <= at);
-  const rival = item.rivalOf(version, at);
-  if (hasHeard && rival !== undefined) return explainStampInversion(item, version, rival, at);
-  const wiped = past.lastFault(["wipe"], who, at);
-  if (hasHeard) return [factStep(past, wiped, "commandDone")];
-  const under = sent.find((message) => message.lost === undefined);
-  if (under !== undefined) return [{ claim: { kind: "underWay", message: under }, message: under, because: [] }];
-  const lost = lostStep(past, sent);
-  if (lost.length > 0) return [...lost, ...explainPendingHint(item, who, version, at)];
-  return [wiped === undefined ? CAUSE_BEFORE_CHRONICLE : factStep(past, wiped, "commandDone")];
+    version.stamp?.coordinator === replica ||
+    sentMessages.some((message) => message.lost === undefined && message.arrivesAt <= at);
+  const rivalVersion = item.rivalOf(version, at);
+  if (hasHeard && rivalVersion !== undefined) return explainStampInversion(item, version, rivalVersion, at);
+  const wipeEvent = past.lastFault(["wipe"], replica, at);
+  if (hasHeard) return [factStep(past, wipeEvent, "commandDone")];
+  const inFlightMessage = sentMessages.find((message) => message.lost === undefined);
+  if (inFlightMessage !== undefined)
+    return [{ claim: { kind: "underWay", message: inFlightMessage }, message: inFlightMessage, because: [] }];
+  const lossSteps = lostStep(past, sentMessages);
+  if (lossSteps.length > 0) return [...lossSteps, ...explainPendingHint(item, replica, version, at)];
+  return [wipeEvent === undefined ? CAUSE_BEFORE_CHRONICLE : factStep(past, wipeEvent, "commandDone")];
 }
 
-/** A step that says that the coordinator still keeps the write as a hint for `who`; empty if it does not. */
+/** A step that says that the coordinator still keeps the write as a hint for `replica`; empty if it does not. */
 function explainPendingHint(
   item: ItemHistory,
-  who: ReplicaId,
+  replica: ReplicaId,
   version: Version,
   at: Micros,
 ): readonly ExplanationStep[] {
   const { past } = item;
-  const taking = item.taking(version);
-  const keeper = version.stamp?.coordinator;
-  if (taking === undefined || keeper === undefined || keeper === who || after(taking.event.at, HINT_AFTER) > at)
+  const write = item.taking(version);
+  const coordinator = version.stamp?.coordinator;
+  if (
+    write === undefined ||
+    coordinator === undefined ||
+    coordinator === replica ||
+    after(write.event.at, HINT_AFTER) > at
+  )
     return [];
-  const kept = past.last(keeper, at, (event) =>
+  const hintEvent = past.last(coordinator, at, (event) =>
     event.facts.some(
       ({ fact }) =>
-        (fact.kind === "letterKept" && fact.for === who) || (fact.kind === "lettersHandedOver" && fact.to === who),
+        (fact.kind === "letterKept" && fact.for === replica) ||
+        (fact.kind === "lettersHandedOver" && fact.to === replica),
     ),
   );
-  const begun = factOf(kept, "letterKept");
-  if (begun?.for !== who || findCrashCommand(past, keeper, at) !== undefined) return [];
-  return [{ claim: { kind: "keptFor", who: keeper, to: who }, event: kept, because: [] }];
+  const hintFact = factOf(hintEvent, "letterKept");
+  if (hintFact?.for !== replica || findCrashCommand(past, coordinator, at) !== undefined) return [];
+  return [{ claim: { kind: "keptFor", who: coordinator, to: replica }, event: hintEvent, because: [] }];
 }
 
 /** A step that explains why a replica in a leaderless cluster lacked a write when it answered. */
 export function explainStaleReplica(
-  past: ChronicleIndex,
-  { replicaId: who, version, id, at }: Extract<WhyQuestion, { kind: "unapplied" }>,
+  history: ChronicleIndex,
+  { replicaId: replica, version, id, at }: Extract<WhyQuestion, { kind: "unapplied" }>,
 ): ExplanationStep {
   return {
-    claim: { kind: "lacked", who, id },
-    because: explainMissingVersion(new ItemHistory(past, id), who, version, at),
+    claim: { kind: "lacked", who: replica, id },
+    because: explainMissingVersion(new ItemHistory(history, id), replica, version, at),
   };
 }
 
-/** Steps that explain why the replica `silent` did not confirm a write to the coordinator `keeper`. */
+/** Steps that explain why `silentReplica` did not confirm a write to `coordinator`. */
 export function explainMissingAck(
-  past: ChronicleIndex,
-  keeper: ReplicaId,
-  silent: ReplicaId,
+  history: ChronicleIndex,
+  coordinator: ReplicaId,
+  silentReplica: ReplicaId,
   at: Micros,
 ): readonly ExplanationStep[] {
-  const refused = findRefuseWritesCommand(past, silent, at);
-  if (refused !== undefined) return [factStep(past, refused, "commandDone")];
+  const refused = findRefuseWritesCommand(history, silentReplica, at);
+  if (refused !== undefined) return [factStep(history, refused, "commandDone")];
   const since = micros(Math.max(0, at - COORDINATION_TIMEOUT));
-  const unheard = findCrashCommand(past, silent, at) ?? findPauseCommand(past, silent, at);
-  if (unheard !== undefined) return [factStep(past, unheard, "commandDone")];
-  const lost = lostBetween(past, keeper, silent, since, at);
-  return lost.length > 0 ? lost : lostBetween(past, silent, keeper, since, at);
+  const stopEvent = findCrashCommand(history, silentReplica, at) ?? findPauseCommand(history, silentReplica, at);
+  if (stopEvent !== undefined) return [factStep(history, stopEvent, "commandDone")];
+  const lossSteps = lostBetween(history, coordinator, silentReplica, since, at);
+  return lossSteps.length > 0 ? lossSteps : lostBetween(history, silentReplica, coordinator, since, at);
 }
 
-/** A step for the command after which the replica `silent` could be heard again. */
+/** A step for the command after which `silentReplica` could be heard again. */
 export function explainReconnection(
-  past: ChronicleIndex,
-  silent: ReplicaId,
+  history: ChronicleIndex,
+  silentReplica: ReplicaId,
   event: ChronicleEvent,
 ): readonly ExplanationStep[] {
-  const back = past.lastCommand(["restart", "wipe", "resume", "heal", "restore", "acceptWrites"], event, (command) =>
-    "replicaId" in command ? command.replicaId === silent : true,
+  const restoreEvent = history.lastCommand(
+    ["restart", "wipe", "resume", "heal", "restore", "acceptWrites"],
+    event,
+    (command) => ("replicaId" in command ? command.replicaId === silentReplica : true),
   );
-  return [factStep(past, back, "commandDone")];
+  return [factStep(history, restoreEvent, "commandDone")];
 }

@@ -17,86 +17,95 @@ export function spanBefore({ at }: ChronicleEvent, length: Micros): Span {
   return { since: micros(at - length), until: at };
 }
 
-export function commandSteps(past: ChronicleIndex, command: ChronicleEvent | undefined): readonly ExplanationStep[] {
-  return command === undefined ? [] : [factStep(past, command, "commandDone")];
+export function commandSteps(history: ChronicleIndex, command: ChronicleEvent | undefined): readonly ExplanationStep[] {
+  return command === undefined ? [] : [factStep(history, command, "commandDone")];
 }
 
 /** Without steps, points to the time before the chronicle, if there is such a time. */
-export function orEarlier(past: ChronicleIndex, steps: readonly ExplanationStep[]): readonly ExplanationStep[] {
-  return steps.length > 0 || past.chronicle.from === 0 ? steps : [CAUSE_BEFORE_CHRONICLE];
+export function orEarlier(history: ChronicleIndex, steps: readonly ExplanationStep[]): readonly ExplanationStep[] {
+  return steps.length > 0 || history.chronicle.from === 0 ? steps : [CAUSE_BEFORE_CHRONICLE];
 }
 
 /** The step for a fault, unless it had ended before the span. */
-function faultSteps(past: ChronicleIndex, start: ChronicleEvent | undefined, end: ChronicleEvent | undefined) {
-  return start !== undefined && end !== undefined && past.isBefore(start, end) ? [] : commandSteps(past, start);
+function faultSteps(history: ChronicleIndex, start: ChronicleEvent | undefined, end: ChronicleEvent | undefined) {
+  return start !== undefined && end !== undefined && history.isBefore(start, end) ? [] : commandSteps(history, start);
 }
 
 /** The last time during the span at which no member led the controller, and the election that ended that time. */
-function explainVacancy(past: ChronicleIndex, { since, until }: Span): readonly ExplanationStep[] {
+function explainVacancy(history: ChronicleIndex, { since, until }: Span): readonly ExplanationStep[] {
   const findLast = (kind: "controllerStopped" | "controllerResumed") => {
     const matches = ({ at, fact }: ClusterEvent): boolean => fact.kind === kind && at <= until;
-    const event = past.chronicle.events.findLast(({ facts }) => facts.some(matches));
+    const event = history.chronicle.events.findLast(({ facts }) => facts.some(matches));
     const fact = event?.facts.findLast(matches);
     return event && fact && { event, fact };
   };
-  const [stop, resumed] = [findLast("controllerStopped"), findLast("controllerResumed")];
+  const [stop, resume] = [findLast("controllerStopped"), findLast("controllerResumed")];
   if (stop === undefined) return [];
   // A fault of a machine without a replica of this shard is not in the chronicle.
   const command = stop.event.trigger.kind === "command" && stop.event.at === stop.fact.at ? stop.event : undefined;
   const canElect = stop.fact.fact.kind === "controllerStopped" && stop.fact.fact.canElect;
-  const stopped: ExplanationStep = {
+  const vacancyStep: ExplanationStep = {
     claim: { kind: "controller", statement: { kind: "vacant", canElect } },
     event: command,
-    because: commandSteps(past, command),
+    because: commandSteps(history, command),
   };
-  if (resumed === undefined || resumed.fact.sequence < stop.fact.sequence) return [stopped];
-  const { at, fact } = resumed.fact;
+  if (resume === undefined || resume.fact.sequence < stop.fact.sequence) return [vacancyStep];
+  const { at, fact } = resume.fact;
   if (at < since) return [];
   const isElected = fact.kind === "controllerResumed" && fact.isElected;
   return [
     isElected
-      ? { claim: { kind: "controller", statement: { kind: "timeoutsRestarted" } }, because: [stopped] }
-      : stopped,
+      ? { claim: { kind: "controller", statement: { kind: "timeoutsRestarted" } }, because: [vacancyStep] }
+      : vacancyStep,
   ];
 }
 
 /** The command that kept a replica or the controller from running during some of the span. */
-export function explainStop(past: ChronicleIndex, who: Address, { since, until }: Span): readonly ExplanationStep[] {
-  if (!isReplica(who)) {
-    const isWhole = ({ member }: ControllerCommand): boolean => member === undefined;
-    const stop = past.lastCommand(["crashController", "pauseController"], until, isWhole);
-    const steps = faultSteps(past, stop, past.lastCommand(["restartController", "resumeController"], since, isWhole));
-    return firstFound(steps, explainVacancy(past, { since, until }));
+export function explainStop(
+  history: ChronicleIndex,
+  address: Address,
+  { since, until }: Span,
+): readonly ExplanationStep[] {
+  if (!isReplica(address)) {
+    const targetsAllMembers = ({ member }: ControllerCommand): boolean => member === undefined;
+    const stop = history.lastCommand(["crashController", "pauseController"], until, targetsAllMembers);
+    const steps = faultSteps(
+      history,
+      stop,
+      history.lastCommand(["restartController", "resumeController"], since, targetsAllMembers),
+    );
+    return firstFound(steps, explainVacancy(history, { since, until }));
   }
-  const stop = past.lastFault(["crash", "pause"], who, until);
-  return faultSteps(past, stop, past.lastFault(["restart", "resume", "wipe"], who, since));
+  const stop = history.lastFault(["crash", "pause"], address, until);
+  return faultSteps(history, stop, history.lastFault(["restart", "resume", "wipe"], address, since));
 }
 
 /** Why messages from `from` did not reach `to`: the sender had stopped, or the messages were lost. */
 export function explainUnheard(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   from: Address,
   to: Address,
   span: Span,
 ): readonly ExplanationStep[] {
-  const stopped = explainStop(past, from, span);
-  if (stopped.length > 0) return stopped;
-  const lost = past.chronicle.messages.filter(
-    (one) => one.from === from && one.to === to && one.arrivesAt >= span.since && one.sentAt < span.until,
+  const stopSteps = explainStop(history, from, span);
+  if (stopSteps.length > 0) return stopSteps;
+  const lostMessages = history.chronicle.messages.filter(
+    (message) =>
+      message.from === from && message.to === to && message.arrivesAt >= span.since && message.sentAt < span.until,
   );
-  return lostStep(past, lost);
+  return lostStep(history, lostMessages);
 }
 
-/** The commands that make `who` slow or distant at the time `at`. */
-export function explainSlowness(past: ChronicleIndex, who: ReplicaId, at: Micros): readonly ExplanationStep[] {
+/** The commands that make `replica` slow or distant at the time `at`. */
+export function explainSlowness(history: ChronicleIndex, replica: ReplicaId, at: Micros): readonly ExplanationStep[] {
   return (["slow", "distance", "disk"] as const).flatMap((kind) => {
-    const event = past.lastFault([kind], who, at);
+    const event = history.lastFault([kind], replica, at);
     const command = factOf(event, "commandDone")?.command;
     const isActive =
       (command?.kind === "slow" && command.factor > 1) ||
       (command?.kind === "distance" && command.extra > 0) ||
       (command?.kind === "disk" && command.syncTime > 0 && !command.lies);
-    return isActive ? commandSteps(past, event) : [];
+    return isActive ? commandSteps(history, event) : [];
   });
 }
 
@@ -104,27 +113,31 @@ export function firstFound(...alternatives: readonly (readonly ExplanationStep[]
   return alternatives.find((steps) => steps.length > 0) ?? [];
 }
 
-/** Why `who` got no timely answer from the controller. */
-export function explainUnansweredPings(past: ChronicleIndex, who: ReplicaId, span: Span): readonly ExplanationStep[] {
+/** Why `replica` got no timely answer from the controller. */
+export function explainUnansweredPings(
+  history: ChronicleIndex,
+  replica: ReplicaId,
+  span: Span,
+): readonly ExplanationStep[] {
   return firstFound(
-    [...explainStop(past, who, span), ...explainStop(past, CONTROLLER, span)],
-    [...explainUnheard(past, who, CONTROLLER, span), ...explainUnheard(past, CONTROLLER, who, span)],
-    explainSlowness(past, who, span.until),
+    [...explainStop(history, replica, span), ...explainStop(history, CONTROLLER, span)],
+    [...explainUnheard(history, replica, CONTROLLER, span), ...explainUnheard(history, CONTROLLER, replica, span)],
+    explainSlowness(history, replica, span.until),
   );
 }
 
 /** Why `follower` did not confirm the entries of `leader` promptly. */
 export function explainLag(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   leader: ReplicaId,
   follower: ReplicaId,
   span: Span,
 ): readonly ExplanationStep[] {
-  const refusal = past.lastFault(["refuseWrites"], follower, span.until);
+  const refusal = history.lastFault(["refuseWrites"], follower, span.until);
   return firstFound(
-    explainStop(past, follower, span),
-    faultSteps(past, refusal, past.lastFault(["acceptWrites"], follower, span.since)),
-    [...explainUnheard(past, leader, follower, span), ...explainUnheard(past, follower, leader, span)],
-    explainSlowness(past, follower, span.until),
+    explainStop(history, follower, span),
+    faultSteps(history, refusal, history.lastFault(["acceptWrites"], follower, span.since)),
+    [...explainUnheard(history, leader, follower, span), ...explainUnheard(history, follower, leader, span)],
+    explainSlowness(history, follower, span.until),
   );
 }

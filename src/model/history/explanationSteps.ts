@@ -13,78 +13,78 @@ const EVENT_KINDS_BY_PRIORITY: readonly ClusterEvent["fact"]["kind"][] = [
 ];
 
 function mainFact({ facts }: ChronicleEvent): ClusterEvent | undefined {
-  const main = EVENT_KINDS_BY_PRIORITY.flatMap((kind) => facts.find(({ fact }) => fact.kind === kind) ?? []);
-  return main[0] ?? facts.find(({ fact }) => fact.kind !== "leaderHeard") ?? facts[0];
+  const matches = EVENT_KINDS_BY_PRIORITY.flatMap((kind) => facts.find(({ fact }) => fact.kind === kind) ?? []);
+  return matches[0] ?? facts.find(({ fact }) => fact.kind !== "leaderHeard") ?? facts[0];
 }
 
 /** The step that describes `event`: by its main fact, else by the change of its replica, its message or its request. */
-export function toExplanationStep(past: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
+export function toExplanationStep(history: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
   const fact = mainFact(event);
-  const message = past.received(event);
+  const message = history.received(event);
   if (fact !== undefined) return { claim: { kind: "fact", fact }, event, message };
-  const changed = changeOf(past, event);
+  const changed = changeOf(history, event);
   if (changed !== undefined) return { claim: changed, event, message };
   if (message !== undefined) return { claim: { kind: "arrived", message }, event, message };
   const { trigger, who, standing } = event;
   if (trigger.kind === "ask" && who !== undefined) {
     return { claim: { kind: "asked", client: who, what: trigger.what, id: trigger.id }, event };
   }
-  const origin = past.event(event.continues)?.trigger ?? trigger;
-  const isPing = past.chronicle.controller !== undefined && origin.kind === "timer" && origin.timer === "upkeep";
+  const origin = history.event(event.continues)?.trigger ?? trigger;
+  const isPing = history.chronicle.controller !== undefined && origin.kind === "timer" && origin.timer === "upkeep";
   if (isPing && who !== undefined && isReplica(who))
     return { claim: { kind: "controller", statement: { kind: "pings", who } }, event };
   if (who !== undefined && isReplica(who) && standing?.role === "leader") {
     return { claim: { kind: "beats", who, term: standing.term }, event };
   }
-  const cause = past.event(causesOf(past, event)[0]);
-  return cause === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(past, cause);
+  const cause = history.event(causesOf(history, event)[0]);
+  return cause === undefined ? CAUSE_BEFORE_CHRONICLE : toExplanationStep(history, cause);
 }
 
 /** The change of a replica's state in an event without facts, as a claim; undefined if there is no change. */
-function changeOf(past: ChronicleIndex, event: ChronicleEvent): Claim | undefined {
+function changeOf(history: ChronicleIndex, event: ChronicleEvent): Claim | undefined {
   const { who, standing } = event;
-  const before = past.standingBefore(event);
-  if (who === undefined || !isReplica(who) || standing === undefined || before === undefined) return undefined;
-  if (standing.commitIndex > before.commitIndex) {
-    const copies = standing.role === "leader" ? knownCopies(past, event, who, standing.commitIndex) : [];
-    return { kind: "committed", who, index: standing.commitIndex, copies };
+  const previousState = history.standingBefore(event);
+  if (who === undefined || !isReplica(who) || standing === undefined || previousState === undefined) return undefined;
+  if (standing.commitIndex > previousState.commitIndex) {
+    const holders = standing.role === "leader" ? knownCopies(history, event, who, standing.commitIndex) : [];
+    return { kind: "committed", who, index: standing.commitIndex, copies: holders };
   }
-  return standing.logEnd.logIndex > before.logEnd.logIndex
+  return standing.logEnd.logIndex > previousState.logEnd.logIndex
     ? { kind: "stored", who, version: standing.logEnd }
     : undefined;
 }
 
 /** The replicas that `leader` counted when it committed the log entries up to `index` in `event`. */
 export function knownCopies(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   leader: ReplicaId,
   index: number,
 ): readonly ReplicaId[] {
   return (
     event.standing?.awaited ??
-    past.replicas.filter((id) => id === leader || confirmingEvent(past, event, leader, id, index) !== undefined)
+    history.replicas.filter((id) => id === leader || confirmingEvent(history, event, leader, id, index) !== undefined)
   );
 }
 
 /** The last event up to and including `event` in which `leader` heard that `from` has the entries up to `index`. */
 export function confirmingEvent(
-  past: ChronicleIndex,
+  history: ChronicleIndex,
   event: ChronicleEvent,
   leader: ReplicaId,
   from: ReplicaId,
   index: number,
 ) {
-  const confirms = (heard: ChronicleEvent) => {
-    const message = past.received(heard);
+  const isConfirmation = (receiveEvent: ChronicleEvent) => {
+    const message = history.received(receiveEvent);
     const reply = contentOf(message, "appendReply");
     return message?.from === from && reply?.success === true && reply.matchIndex >= index;
   };
-  return confirms(event) ? event : past.last(leader, event, confirms);
+  return isConfirmation(event) ? event : history.last(leader, event, isConfirmation);
 }
 
 /** A step for the event that sent the message that `event` processed; empty if that event is not known. */
-export function senderStep(past: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
-  const sender = past.event(past.received(event)?.sentIn);
-  return sender === undefined ? [] : [toExplanationStep(past, sender)];
+export function senderStep(history: ChronicleIndex, event: ChronicleEvent): readonly ExplanationStep[] {
+  const sender = history.event(history.received(event)?.sentIn);
+  return sender === undefined ? [] : [toExplanationStep(history, sender)];
 }

@@ -25,14 +25,14 @@ export function isSameWrite(a: Version, b: Version): boolean {
 
 /** True if one of `versions` is from the same write as `version`. */
 export function includesVersion(versions: readonly Version[], version: Version): boolean {
-  return versions.some((one) => isSameWrite(one, version));
+  return versions.some((candidate) => isSameWrite(candidate, version));
 }
 
 /** True if the chronicle comes from a leaderless cluster. */
 export function isLeaderlessChronicle({ chronicle }: ChronicleIndex): boolean {
   const { beginning, events } = chronicle;
-  const known = beginning.find(({ standing }) => standing !== undefined) ?? events.find(({ standing }) => standing);
-  return known?.standing?.role === "peer";
+  const withState = beginning.find(({ standing }) => standing !== undefined) ?? events.find(({ standing }) => standing);
+  return withState?.standing?.role === "peer";
 }
 
 /** Everything that a chronicle says about one item. */
@@ -42,18 +42,18 @@ export class ItemHistory {
   readonly takings: readonly AcceptedWrite[];
   readonly #changes: readonly Change[];
 
-  constructor(past: ChronicleIndex, id: string) {
-    this.past = past;
+  constructor(history: ChronicleIndex, id: string) {
+    this.past = history;
     this.id = id;
-    const takings: AcceptedWrite[] = [];
+    const acceptedWrites: AcceptedWrite[] = [];
     const changes: Change[] = [];
-    for (const event of past.chronicle.events) {
+    for (const event of history.chronicle.events) {
       const { peerEffects, who } = event;
       if (peerEffects === undefined || who === undefined || !isReplica(who)) continue;
-      if (peerEffects.took?.id === id) takings.push({ event, took: peerEffects.took });
+      if (peerEffects.took?.id === id) acceptedWrites.push({ event, took: peerEffects.took });
       for (const change of peerEffects.changed) if (change.id === id) changes.push({ ...change, event, who });
     }
-    this.takings = takings;
+    this.takings = acceptedWrites;
     this.#changes = changes;
   }
 
@@ -62,16 +62,16 @@ export class ItemHistory {
     return this.takings.find(({ took }) => isSameWrite(took.version, version));
   }
 
-  /** The item's versions on the disk of `who` right after the event or time `at`; undefined if not known. */
-  held(who: ReplicaId, at: ChronicleEvent | Micros): readonly Version[] | undefined {
+  /** The item's versions on the disk of `replica` right after the event or time `at`; undefined if not known. */
+  held(replica: ReplicaId, at: ChronicleEvent | Micros): readonly Version[] | undefined {
     const isUntil = (event: ChronicleEvent) =>
       typeof at === "number" ? event.at <= at : event === at || this.past.isBefore(event, at);
-    const own = this.#changes.filter((change) => change.who === who);
-    const last = own.findLast(({ event }) => isUntil(event));
-    const wiped = this.past.lastFault(["wipe"], who, at);
-    if (wiped !== undefined && (last === undefined || this.past.isBefore(last.event, wiped))) return [];
+    const replicaChanges = this.#changes.filter((change) => change.who === replica);
+    const last = replicaChanges.findLast(({ event }) => isUntil(event));
+    const wipeEvent = this.past.lastFault(["wipe"], replica, at);
+    if (wipeEvent !== undefined && (last === undefined || this.past.isBefore(last.event, wipeEvent))) return [];
     // The first later change says what the disk held until then.
-    return last?.after ?? own.find(({ event }) => !isUntil(event))?.before;
+    return last?.after ?? replicaChanges.find(({ event }) => !isUntil(event))?.before;
   }
 
   /** Replicas that held `version` right after the event or time `at`. */
@@ -81,9 +81,9 @@ export class ItemHistory {
 
   /** Replicas that had `version` on their disk at any time up to `at`. */
   onceHeldBy(version: Version, at: Micros): readonly ReplicaId[] {
-    const has = ({ event, after, before }: Change) =>
+    const hasVersion = ({ event, after, before }: Change) =>
       (event.at <= at && includesVersion(after, version)) || includesVersion(before, version);
-    return this.past.replicas.filter((id) => this.#changes.some((change) => change.who === id && has(change)));
+    return this.past.replicas.filter((id) => this.#changes.some((change) => change.who === id && hasVersion(change)));
   }
 
   /** True if the tombstone `version` had expired on some replica by `at`. */
@@ -95,26 +95,28 @@ export class ItemHistory {
 
   /** The last version up to `at` that replaced `version` on a disk, or that kept it from being stored on a disk. */
   #overwriterOf(version: Version, at: Micros): Version | undefined {
-    const isLater = (other: Version | undefined) => other !== undefined && compareVersions(other, version) > 0;
-    const put = this.#changes.findLast(
+    const isLater = (candidate: Version | undefined) =>
+      candidate !== undefined && compareVersions(candidate, version) > 0;
+    const overwrite = this.#changes.findLast(
       ({ event, before, after }) => event.at <= at && includesVersion(before, version) && isLater(after.at(-1)),
     );
-    if (put !== undefined) return put.after.at(-1);
-    const taking = this.taking(version);
-    const who = version.stamp?.coordinator;
-    const stood = taking === undefined || who === undefined ? undefined : this.held(who, taking.event)?.at(-1);
-    return isLater(stood) ? stood : undefined;
+    if (overwrite !== undefined) return overwrite.after.at(-1);
+    const write = this.taking(version);
+    const coordinator = version.stamp?.coordinator;
+    const previousVersion =
+      write === undefined || coordinator === undefined ? undefined : this.held(coordinator, write.event)?.at(-1);
+    return isLater(previousVersion) ? previousVersion : undefined;
   }
 
   /** Version of an older write that won against `version` because of its later stamp; undefined if there is none. */
   rivalOf(version: Version, at: Micros): Version | undefined {
-    const taking = this.taking(version);
-    let rival = this.#overwriterOf(version, at);
-    while (rival !== undefined) {
-      const other = this.taking(rival);
-      if (other === undefined) return taking === undefined ? undefined : rival;
-      if (taking === undefined || this.past.isBefore(other.event, taking.event)) return rival;
-      rival = this.#overwriterOf(rival, at);
+    const write = this.taking(version);
+    let rivalVersion = this.#overwriterOf(version, at);
+    while (rivalVersion !== undefined) {
+      const rivalWrite = this.taking(rivalVersion);
+      if (rivalWrite === undefined) return write === undefined ? undefined : rivalVersion;
+      if (write === undefined || this.past.isBefore(rivalWrite.event, write.event)) return rivalVersion;
+      rivalVersion = this.#overwriterOf(rivalVersion, at);
     }
     return undefined;
   }

@@ -12,10 +12,10 @@ import { findQuorumRegion } from "../protocol/replication/quorumRules.ts";
 import { findSmallestQuorum } from "../protocol/replication/quorumSizes.ts";
 import type { ExplanationStep } from "./explainSilence.ts";
 
-/** The replicas that count towards the quorums of the coordinator `by`. */
-export function quorumReplicasFor(cluster: ClusterConfig, by: ReplicaId | undefined): readonly ReplicaId[] {
-  const all = replicaIds(cluster.replicaCount);
-  return (by === undefined ? undefined : findQuorumRegion(cluster, by))?.replicas ?? all;
+/** The replicas that count towards the quorums of `coordinator`. */
+export function quorumReplicasFor(cluster: ClusterConfig, coordinator: ReplicaId | undefined): readonly ReplicaId[] {
+  const allReplicas = replicaIds(cluster.replicaCount);
+  return (coordinator === undefined ? undefined : findQuorumRegion(cluster, coordinator))?.replicas ?? allReplicas;
 }
 
 /** The largest possible W and R of a cluster. */
@@ -48,28 +48,28 @@ export function readRemedies(
   unseen: UnseenWrite,
 ): readonly Remedy[] {
   const { by, wasRead, copies } = unseen;
-  const counting = quorumReplicasFor(cluster, reader);
+  const quorumReplicas = quorumReplicasFor(cluster, reader);
   // Writes of another region arrive a while later, whatever the settings are.
-  if (by !== undefined && !counting.includes(by)) return [];
+  if (by !== undefined && !quorumReplicas.includes(by)) return [];
   const isWide =
-    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > counting.length;
-  const wide = isWide ? [] : overlapRemedy(cluster, counting.length);
+    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > quorumReplicas.length;
+  const wide = isWide ? [] : overlapRemedy(cluster, quorumReplicas.length);
   const isRepaired = leaderlessConfigOf(cluster).readRepair === "blocking";
   if (!wasRead || isRepaired) return wide;
   // Blocking read repair leaves the write on W replicas. The second read only has to ask one of those.
   if (isWide) return [{ kind: "blockingRepair", replicas: undefined }];
-  return wide.length === 0 ? [] : [{ kind: "blockingRepair", replicas: counting.length }];
+  return wide.length === 0 ? [] : [{ kind: "blockingRepair", replicas: quorumReplicas.length }];
 }
 
-/** Settings that would have given the newer of two writes the later stamp. `copies` was W for the older write. */
+/** Settings that would have given the newer of two writes the later stamp. `writeQuorum` was W for the older write. */
 export function stampRemedies(
   cluster: ClusterConfig,
   coordinator: ReplicaId | undefined,
-  copies: number,
+  writeQuorum: number,
   isClockWrong: boolean,
 ): readonly Remedy[] {
   const isWide =
-    findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > cluster.replicaCount;
+    findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, cluster.readQuorum) > cluster.replicaCount;
   // A coordinator that asks only its own region does not hear of writes that another region accepted.
   const canHear = quorumReplicasFor(cluster, coordinator).length === cluster.replicaCount;
   const isAsked = asksBeforeWriting(cluster) && isWide;
@@ -80,16 +80,18 @@ export function stampRemedies(
   ];
 }
 
-/** Suggests a W that is one higher than the number of replicas in `had`, whose disks lost the write. */
+/** Suggests a W that is one higher than the number of replicas in `formerHolders`, whose disks lost the write. */
 export function copyRemedies(
   cluster: ClusterConfig,
   coordinator: ReplicaId,
-  had: readonly ReplicaId[],
+  formerHolders: readonly ReplicaId[],
 ): readonly Remedy[] {
-  const counting = quorumReplicasFor(cluster, coordinator);
-  const copies = counting.filter((id) => had.includes(id)).length + 1;
-  const canBe = copies > 1 && copies <= Math.min(counting.length, maxQuorum(cluster));
-  return canBe && findSmallestQuorum(cluster, copies) === copies ? [{ kind: "moreCopies", copies }] : [];
+  const quorumReplicas = quorumReplicasFor(cluster, coordinator);
+  const writeQuorum = quorumReplicas.filter((id) => formerHolders.includes(id)).length + 1;
+  const canBe = writeQuorum > 1 && writeQuorum <= Math.min(quorumReplicas.length, maxQuorum(cluster));
+  return canBe && findSmallestQuorum(cluster, writeQuorum) === writeQuorum
+    ? [{ kind: "moreCopies", copies: writeQuorum }]
+    : [];
 }
 
 /** The last step of an explanation, which names the settings that would have helped; empty without any. */

@@ -34,8 +34,8 @@ interface MeasuredRunOptions {
 
 export class MeasuredRun {
   readonly #parts: MeasuredRunOptions;
-  readonly #aims: ResolvedTarget[] = [];
-  readonly #ignored: IgnoredCommand[] = [];
+  readonly #targets: ResolvedTarget[] = [];
+  readonly #ignoredCommands: IgnoredCommand[] = [];
   #meter: RunMeter;
   #nextSampleAt: Micros;
   #hasBegun = false;
@@ -52,20 +52,22 @@ export class MeasuredRun {
     return this.#parts.run.at;
   }
 
-  /** Computes the run to the end of the span, or until `enough` returns true. Returns true if the end is reached. */
-  advance(enough: () => boolean): boolean {
+  /**
+   * Computes the run to the end of the span, or until `shouldPause` returns true. Returns true if the end is reached.
+   */
+  advance(shouldPause: () => boolean): boolean {
     const { run, span, timeline, inputs } = this.#parts;
-    const pauses = everyFewEvents(enough);
-    const looks = everyFewEvents(() => {
+    const pauses = everyFewEvents(shouldPause);
+    const isPauseDue = everyFewEvents(() => {
       timeline.look(run);
-      return enough();
+      return shouldPause();
     });
     while (!this.#hasEnded) {
       const next = inputs.commands[run.commands.length];
       const goal = earlier(earlier(next?.at ?? NEVER, this.#nextSampleAt), span.to);
-      if (!runWithIndexes(run, goal, looks, pauses)) return false;
+      if (!runWithIndexes(run, goal, isPauseDue, pauses)) return false;
       if (goal === this.#nextSampleAt) this.#sample();
-      if (next?.at === goal) this.#take(next);
+      if (next?.at === goal) this.#applyCommand(next);
       else if (goal === span.to) {
         this.#hasEnded = true;
         this.#meter.end();
@@ -88,21 +90,21 @@ export class MeasuredRun {
   readonly #ignoredObserver: Observer = {
     fact: ({ at, fact }) => {
       if (!this.#hasBegun || fact.kind !== "commandIgnored" || fact.problem.isLate) return;
-      this.#ignored.push({ at, command: fact.command, reason: fact.problem.message });
+      this.#ignoredCommands.push({ at, command: fact.command, reason: fact.problem.message });
     },
   };
 
-  #take(timed: TimedCommand): void {
+  #applyCommand(timedCommand: TimedCommand): void {
     const { run, was } = this.#parts;
-    const { at, command } = timed;
-    const before = was[run.commands.length];
+    const { at, command } = timedCommand;
+    const previousLeader = was[run.commands.length];
     // Only the run's own commands are watched. A random fault that finds no target is not worth a note.
     const { observer } = run.state;
     run.state.observer = combineObservers([observer ?? {}, this.#ignoredObserver]);
-    run.take(timed);
+    run.take(timedCommand);
     run.state.observer = observer;
-    if (before === undefined || command.kind !== "aimed") return;
-    this.#aims.push({ at, verb: command.verb.kind, was: before, found: replicaHitBy(run.state, command) });
+    if (previousLeader === undefined || command.kind !== "aimed") return;
+    this.#targets.push({ at, verb: command.verb.kind, was: previousLeader, found: replicaHitBy(run.state, command) });
   }
 
   /** The run with its measured numbers. Call this when the end of the span is reached. */
@@ -117,8 +119,8 @@ export class MeasuredRun {
       runHash: run.hash(),
       measures: this.#meter.measures(),
       points: this.#meter.points,
-      aims: this.#aims,
-      ignored: this.#ignored,
+      aims: this.#targets,
+      ignored: this.#ignoredCommands,
     };
   }
 }

@@ -38,7 +38,7 @@ export class OperationLog {
   readonly #pool: ChunkPool;
   #initialItems: readonly Item[];
   #newest: Segment | undefined;
-  #unpacked: ItemStep[] = [];
+  #unpackedSteps: ItemStep[] = [];
   #length = 0;
 
   constructor(initialItems: readonly Item[], options: OperationLogOptions, pool = new ChunkPool(PACK_RULES)) {
@@ -60,11 +60,11 @@ export class OperationLog {
     if (step.kind === "restored") {
       this.#initialItems = step.items;
       this.#newest = undefined;
-      this.#unpacked = [];
+      this.#unpackedSteps = [];
       this.#length = 0;
     } else if (this.#accepts(step)) {
       this.#length += 1;
-      if (this.#unpacked.push(step) >= MAX_SEGMENT_STEPS) this.#pack();
+      if (this.#unpackedSteps.push(step) >= MAX_SEGMENT_STEPS) this.#pack();
     }
   }
 
@@ -86,21 +86,21 @@ export class OperationLog {
       if (segment.cache?.id !== id) segment.cache = { id, steps: segment.steps.unpack().filter(isWanted) };
       yield* segment.cache.steps;
     }
-    yield* this.#unpacked.filter(isWanted);
+    yield* this.#unpackedSteps.filter(isWanted);
   }
 
   #accepts(step: ItemStep): boolean {
     if (step.id === null || step.id !== (this.#options.only ?? step.id) || this.isTruncated) return false;
     if (step.kind !== "stored") return true;
-    const recent = this.#unpacked.slice(-DEDUPLICATED_STEPS);
-    return !recent.some((other) => other.requestId === step.requestId && deepEqual(other, step));
+    const recent = this.#unpackedSteps.slice(-DEDUPLICATED_STEPS);
+    return !recent.some((otherStep) => otherStep.requestId === step.requestId && deepEqual(otherStep, step));
   }
 
   #pack(): void {
-    if (this.#unpacked.length === 0) return;
-    const steps = new PackedGraph<readonly ItemStep[]>(this.#unpacked, () => true, this.#pool);
+    if (this.#unpackedSteps.length === 0) return;
+    const steps = new PackedGraph<readonly ItemStep[]>(this.#unpackedSteps, () => true, this.#pool);
     steps.pack(Number.POSITIVE_INFINITY);
     this.#newest = { previous: this.#newest, steps, cache: undefined };
-    this.#unpacked = [];
+    this.#unpackedSteps = [];
   }
 }

@@ -19,22 +19,22 @@ export interface RewrittenCommand {
 export class CommandRetargeter {
   /** Label of the last command that hit each replica while that replica led. */
   readonly #labels = new Map<ReplicaId, number>();
-  readonly #free: LabelAllocator;
+  readonly #labelAllocator: LabelAllocator;
 
   constructor(commands: readonly TimedCommand[]) {
-    this.#free = new LabelAllocator(commands);
+    this.#labelAllocator = new LabelAllocator(commands);
   }
 
-  /** Retargets `timed` for use in other runs. Call this just before the run applies the returned command. */
-  aim(state: ClusterView, timed: TimedCommand): TimedCommand {
-    const { command } = timed;
-    if (!("replicaId" in command)) return timed;
-    const { replicaId, ...verb } = command;
-    const leads = liveLeader(state)?.id === replicaId;
-    const label = leads ? this.#free.take() : this.#labels.get(replicaId);
-    if (label === undefined) return timed;
+  /** Retargets `timedCommand` for use in other runs. Call this just before the run applies the returned command. */
+  aim(state: ClusterView, timedCommand: TimedCommand): TimedCommand {
+    const { command } = timedCommand;
+    if (!("replicaId" in command)) return timedCommand;
+    const { replicaId, ...action } = command;
+    const isLeader = liveLeader(state)?.id === replicaId;
+    const label = isLeader ? this.#labelAllocator.take() : this.#labels.get(replicaId);
+    if (label === undefined) return timedCommand;
     this.#labels.set(replicaId, label);
-    return { ...timed, command: { kind: "aimed", aim: leads ? "leader" : "same", label, verb } };
+    return { ...timedCommand, command: { kind: "aimed", aim: isLeader ? "leader" : "same", label, verb: action } };
   }
 }
 

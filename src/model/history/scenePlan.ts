@@ -48,17 +48,17 @@ function collectEventTimes(
   end: Micros,
 ): ReadonlyMap<AwaitedEvent, readonly Micros[]> {
   const run = createRun(inputs, dataset, { ...MINIMAL_MONITORING, verdicts: true });
-  const found = new Map<AwaitedEvent, Micros[]>(AWAITABLE_EVENTS.map((kind) => [kind, []]));
+  const timesByKind = new Map<AwaitedEvent, Micros[]>(AWAITABLE_EVENTS.map((kind) => [kind, []]));
   const observer = combineObservers([
     {
       fact: (event: ClusterEvent) => {
-        for (const [kind, times] of found) if (isWantedEvent(kind, event)) times.push(event.at);
+        for (const [kind, times] of timesByKind) if (isWantedEvent(kind, event)) times.push(event.at);
       },
     },
   ]);
   for (const { state } of run.clusters) state.observer = observer;
   new Replay(inputs, dataset, end, run).advance();
-  return found;
+  return timesByKind;
 }
 
 /**
@@ -66,14 +66,14 @@ function collectEventTimes(
  * occurs.
  */
 function createTimeResolver(inputs: RunInputs, dataset: DatasetContent, end: Micros) {
-  let facts: ReturnType<typeof collectEventTimes> | undefined;
-  const first = (kind: AwaitedEvent, behind: Micros) => {
-    facts ??= collectEventTimes(inputs, dataset, end);
-    const at = facts.get(kind)?.find((time) => time > behind);
+  let eventTimes: ReturnType<typeof collectEventTimes> | undefined;
+  const first = (kind: AwaitedEvent, notBefore: Micros) => {
+    eventTimes ??= collectEventTimes(inputs, dataset, end);
+    const at = eventTimes.get(kind)?.find((time) => time > notBefore);
     // One microsecond after the fact, so that the frame shows what the fact has changed.
     return at === undefined ? undefined : after(at, micros(1));
   };
-  return (time: SceneTime, behind: Micros) => (typeof time === "number" ? time : first(time.next, behind));
+  return (time: SceneTime, notBefore: Micros) => (typeof time === "number" ? time : first(time.next, notBefore));
 }
 
 /** A measure with its span of virtual time, and the number that the run will give. */
@@ -106,24 +106,26 @@ function scheduleReadings(task: Measurement, gauge: Gauge): readonly GaugeReadin
   const length = between(from, to);
   const perStep = Math.min(MAX_SAMPLES_PER_STEP, Math.max(1, Math.ceil(length / CURVE_STEPS / GAUGE_SAMPLE_INTERVAL)));
   const steps = CURVE_STEPS * perStep;
-  const looks = Array.from({ length: steps + 1 }, (_, step) => ({
+  const readings = Array.from({ length: steps + 1 }, (_, step) => ({
     at: after(from, micros((length * step) / steps)),
     look: () => {
       const value = now();
       if (task.wantsCurve && step % perStep === 0) task.curve.push(value);
     },
   }));
-  return [...looks, end];
+  return [...readings, end];
 }
 
 /** Computes `run` along its commands, and reads the measures of `tasks` at their times. */
 function measure(inputs: RunInputs, dataset: DatasetContent, run: Run, tasks: readonly Measurement[]): void {
   const gauges = hasShards(inputs.config) ? getShardedFactory().gauges(run, tasks) : startGauges(run.state, tasks);
-  const looks = gauges.flatMap((gauge, at) => (tasks[at] === undefined ? [] : scheduleReadings(tasks[at], gauge)));
-  let stands: Micros | undefined;
-  for (const { at, look } of looks.toSorted((a, b) => a.at - b.at)) {
-    if (at !== stands) new Replay(inputs, dataset, at, run).advance();
-    stands = at;
+  const readings = gauges.flatMap((gauge, index) =>
+    tasks[index] === undefined ? [] : scheduleReadings(tasks[index], gauge),
+  );
+  let currentTime: Micros | undefined;
+  for (const { at, look } of readings.toSorted((a, b) => a.at - b.at)) {
+    if (at !== currentTime) new Replay(inputs, dataset, at, run).advance();
+    currentTime = at;
     look();
   }
 }
@@ -141,32 +143,36 @@ export function planScenes(
   const clock = createTimeResolver(inputs, dataset, end);
   const tasks: Measurement[] = [];
   /** Returns a function that requests a measurement, by default from `start` to `stop`. */
-  const measuring =
+  const measurerFor =
     (start: Micros, stop: Micros) =>
     (measured: Measure, wantsCurve = false): Measurement => {
       const from = clock(measured.from ?? start, start) ?? NEVER;
       const to = clock(measured.to ?? stop, start) ?? ZERO;
       const readAt = READ_AT_REVEAL.has(measured.of) ? stop : to;
-      const made = { measure: measured, span: { from, to }, readAt, wantsCurve, value: Number.NaN, curve: [] };
-      if (from <= to) tasks.push(made);
-      return made;
+      const task = { measure: measured, span: { from, to }, readAt, wantsCurve, value: Number.NaN, curve: [] };
+      if (from <= to) tasks.push(task);
+      return task;
     };
-  let behind: Micros = ZERO;
-  const planned = scenes.map((scene) => {
-    const at = clock(scene.at, behind);
+  let previousSceneAt: Micros = ZERO;
+  const plannedScenes = scenes.map((scene) => {
+    const at = clock(scene.at, previousSceneAt);
     if (at === undefined) return { at };
-    const before = measuring(earlier(behind, at), at);
-    const said = scene.provided?.map((one) => before(one.measure));
+    const measureBefore = measurerFor(earlier(previousSceneAt, at), at);
+    const conditionMeasurements = scene.provided?.map((condition) => measureBefore(condition.measure));
     const { ask } = scene;
     const reveal = ask === undefined ? undefined : clock(ask.until, at);
-    behind = later(behind, reveal ?? at);
-    if (ask === undefined || reveal === undefined || reveal < at) return { at, said };
-    const task = measuring(at, reveal);
+    previousSceneAt = later(previousSceneAt, reveal ?? at);
+    if (ask === undefined || reveal === undefined || reveal < at) return { at, said: conditionMeasurements };
+    const task = measurerFor(at, reveal);
     const answer = task(ask.measure, ask.kind === "draw");
-    return { at, said, asked: { reveal, answer, provided: ask.provided.map((one) => task(one.measure)) } };
+    return {
+      at,
+      said: conditionMeasurements,
+      asked: { reveal, answer, provided: ask.provided.map((condition) => task(condition.measure)) },
+    };
   });
   measure(inputs, dataset, createRun(inputs, dataset, MINIMAL_MONITORING), tasks);
-  return planned.map(({ at, said, asked }) => ({
+  return plannedScenes.map(({ at, said, asked }) => ({
     at,
     answer: asked && answerOf(asked),
     ...(said === undefined ? {} : { provided: said.map(({ value }) => value) }),

@@ -14,26 +14,29 @@ function changedSettings(command: Command | SelectorCommand, config: RunConfig):
   return isSetting(command) ? settingNames(command, partsChanged(command, config)) : [];
 }
 
-/** The step of a script without the settings `chosen`, which the user has chosen. */
-function withoutUserSettings(step: Command | SelectorCommand, chosen: ReadonlySet<string>): Command | SelectorCommand {
+/** The step of a script without `userSettings`. */
+function withoutUserSettings(
+  step: Command | SelectorCommand,
+  userSettings: ReadonlySet<string>,
+): Command | SelectorCommand {
   const setting = step.kind === "leftOut" ? step.step : step;
   if (!isSetting(setting)) return step;
-  const isChosen = (thing: string) => chosen.has(thing);
-  const all = partsOf(setting);
-  if (all.length === 0) {
+  const isChosen = (settingKey: string) => userSettings.has(settingKey);
+  const allParts = partsOf(setting);
+  if (allParts.length === 0) {
     return step.kind !== "leftOut" && settingNames(setting).some(isChosen) ? { kind: "leftOut", step: setting } : step;
   }
-  const before = step.kind === "leftOut" ? (step.parts ?? all) : [];
-  const parts = all.filter((part) => before.includes(part) || settingNames(setting, [part]).some(isChosen));
-  return parts.length === before.length ? step : { kind: "leftOut", step: setting, parts };
+  const skippedParts = step.kind === "leftOut" ? (step.parts ?? allParts) : [];
+  const parts = allParts.filter((part) => skippedParts.includes(part) || settingNames(setting, [part]).some(isChosen));
+  return parts.length === skippedParts.length ? step : { kind: "leftOut", step: setting, parts };
 }
 
 /** A command of the script, adjusted to the settings that the user has chosen. */
-function adjustScriptCommand(timed: TimedCommand, chosen: ReadonlySet<string>): TimedCommand {
-  const { original = timed.command, ...rest } = timed;
-  const now = withoutUserSettings(original, chosen);
-  if (deepEqual(now, timed.command)) return timed;
-  return now === original ? { ...rest, command: now } : { ...rest, command: now, original };
+function adjustScriptCommand(timedCommand: TimedCommand, userSettings: ReadonlySet<string>): TimedCommand {
+  const { original = timedCommand.command, ...rest } = timedCommand;
+  const adjusted = withoutUserSettings(original, userSettings);
+  if (deepEqual(adjusted, timedCommand.command)) return timedCommand;
+  return adjusted === original ? { ...rest, command: adjusted } : { ...rest, command: adjusted, original };
 }
 
 /** The commands of a run, with the steps of its script adjusted so that they leave the user's own settings alone. */
@@ -42,22 +45,24 @@ export function withAdjustedScript({
   commands,
 }: Pick<RunInputs, "config" | "commands">): readonly TimedCommand[] {
   if (commands.every(({ script }) => script !== true)) return commands;
-  const chosen = new Set<string>();
+  const userSettings = new Set<string>();
   let inForce = config;
-  return commands.map((given) => {
-    const timed = given.script === true ? adjustScriptCommand(given, chosen) : given;
-    if (given.script !== true) for (const thing of changedSettings(given.command, inForce)) chosen.add(thing);
-    inForce = configAfterCommand(inForce, timed.command);
-    return timed;
+  return commands.map((scriptCommand) => {
+    const timedCommand =
+      scriptCommand.script === true ? adjustScriptCommand(scriptCommand, userSettings) : scriptCommand;
+    if (scriptCommand.script !== true)
+      for (const settingKey of changedSettings(scriptCommand.command, inForce)) userSettings.add(settingKey);
+    inForce = configAfterCommand(inForce, timedCommand.command);
+    return timedCommand;
   });
 }
 
 /**
- * The inputs of a run after the user gave the command `own`, when the run had taken `before` of its commands. The
+ * The inputs of a run after the user gave `userCommand`, when the run had taken `insertIndex` of its commands. The
  * script continues; the user's own later commands are removed.
  */
-export function withUserCommand(inputs: RunInputs, before: number, own: TimedCommand): RunInputs {
-  const script = inputs.commands.slice(before).filter((timed) => timed.script === true);
-  const commands = [...inputs.commands.slice(0, before), own, ...script];
+export function withUserCommand(inputs: RunInputs, insertIndex: number, userCommand: TimedCommand): RunInputs {
+  const script = inputs.commands.slice(insertIndex).filter((timedCommand) => timedCommand.script === true);
+  const commands = [...inputs.commands.slice(0, insertIndex), userCommand, ...script];
   return { ...inputs, commands: withAdjustedScript({ ...inputs, commands }) };
 }

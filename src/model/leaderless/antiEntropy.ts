@@ -29,17 +29,17 @@ export function startAntiEntropyRound(context: StepContext): void {
   dropOldHints(context);
   purgeObsoleteVersions(context);
   if (!antiEntropy) return;
-  const [partner, ...rest] = state.partners.length > 0 ? state.partners : shufflePartners(context);
-  state.partners = rest;
+  const [partner, ...remainingPartners] = state.partners.length > 0 ? state.partners : shufflePartners(context);
+  state.partners = remainingPartners;
   if (partner !== undefined) send(context, partner, { kind: "compareTrees", leaves: state.leaves.slice() });
 }
 
 /** The ids of all other replicas in a random order. */
 function shufflePartners(context: StepContext): readonly ReplicaId[] {
-  const left = [...otherReplicas(context.state)];
-  const order: ReplicaId[] = [];
-  while (left.length > 0) order.push(...left.splice(nextBelow(context.state.rng, left.length), 1));
-  return order;
+  const remaining = [...otherReplicas(context.state)];
+  const shuffled: ReplicaId[] = [];
+  while (remaining.length > 0) shuffled.push(...remaining.splice(nextBelow(context.state.rng, remaining.length), 1));
+  return shuffled;
 }
 
 /**
@@ -48,13 +48,15 @@ function shufflePartners(context: StepContext): readonly ReplicaId[] {
  */
 function purgeObsoleteVersions(context: StepContext): void {
   const { state, effects } = context;
-  const onlyLast = leaderlessConfigOf(state.config).conflictRule === "lastWrite";
-  for (const [id, all] of state.versions) {
-    if (all.length === 0) continue;
-    const left = (onlyLast ? all.slice(-1) : all).filter((version) => !isExpiredTombstone(context, version));
-    if (left.length === all.length) continue;
-    setVersions(state, id, left);
-    effects.push({ kind: "persist", change: { kind: "versions", id, held: left } });
+  const isLastWriteWins = leaderlessConfigOf(state.config).conflictRule === "lastWrite";
+  for (const [id, versions] of state.versions) {
+    if (versions.length === 0) continue;
+    const keptVersions = (isLastWriteWins ? versions.slice(-1) : versions).filter(
+      (version) => !isExpiredTombstone(context, version),
+    );
+    if (keptVersions.length === versions.length) continue;
+    setVersions(state, id, keptVersions);
+    effects.push({ kind: "persist", change: { kind: "versions", id, held: keptVersions } });
   }
 }
 
@@ -63,62 +65,62 @@ export function itemIdsInLeaves(
   { state }: StepContext,
   leaves: readonly number[],
 ): ReadonlyMap<number, readonly string[]> {
-  const under = new Map<number, string[]>(leaves.map((leaf) => [leaf, []]));
-  const note = (id: string) => void under.get(leafOf(id))?.push(id);
-  for (const id of state.store.items.keys()) if (itemIdOf(id) === id) note(id);
-  for (const id of state.versions.keys()) if (!state.store.items.has(id)) note(id);
-  return under;
+  const idsByLeaf = new Map<number, string[]>(leaves.map((leaf) => [leaf, []]));
+  const addToLeaf = (id: string) => void idsByLeaf.get(leafOf(id))?.push(id);
+  for (const id of state.store.items.keys()) if (itemIdOf(id) === id) addToLeaf(id);
+  for (const id of state.versions.keys()) if (!state.store.items.has(id)) addToLeaf(id);
+  return idsByLeaf;
 }
 
 /** Answers a comparison of hash trees with this replica's versions under the leaves that differ, if there are any. */
 export function handleCompareTrees(context: StepContext, from: ReplicaId, { leaves }: CompareTrees): void {
-  const differing = differingLeaves(context.state.leaves, leaves);
-  if (differing.length === 0) return;
-  const told: number[] = [];
-  const held: HeldVersion[] = [];
-  const under = itemIdsInLeaves(context, differing);
-  for (const leaf of differing) {
-    if (held.length > MAX_VERSIONS_PER_ROUND) break;
-    told.push(leaf);
-    for (const id of under.get(leaf) ?? []) {
-      for (const { version } of getVersions(context.state, id)) held.push([id, version]);
+  const differingIndexes = differingLeaves(context.state.leaves, leaves);
+  if (differingIndexes.length === 0) return;
+  const listedLeaves: number[] = [];
+  const heldVersions: HeldVersion[] = [];
+  const idsByLeaf = itemIdsInLeaves(context, differingIndexes);
+  for (const leaf of differingIndexes) {
+    if (heldVersions.length > MAX_VERSIONS_PER_ROUND) break;
+    listedLeaves.push(leaf);
+    for (const id of idsByLeaf.get(leaf) ?? []) {
+      for (const { version } of getVersions(context.state, id)) heldVersions.push([id, version]);
     }
   }
-  send(context, from, { kind: "treesDiffer", leaves: told, held });
+  send(context, from, { kind: "treesDiffer", leaves: listedLeaves, held: heldVersions });
 }
 
 /** Sends another replica the versions that it lacks under the differing leaves, and asks for those missing here. */
 export function handleTreesDiffer(context: StepContext, from: ReplicaId, { leaves, held }: TreesDiffer): void {
-  const theirs = new Map<string, HeldVersion[]>();
-  for (const one of held) theirs.set(one[0], [...(theirs.get(one[0]) ?? []), one]);
+  const remoteById = new Map<string, HeldVersion[]>();
+  for (const entry of held) remoteById.set(entry[0], [...(remoteById.get(entry[0]) ?? []), entry]);
   const lackedThere: StoredVersion[] = [];
   for (const id of [...itemIdsInLeaves(context, leaves).values()].flat()) {
-    const known = theirs.get(id) ?? [];
-    const newest = known[known.length - 1];
-    for (const own of getVersions(context.state, id)) {
-      if (known.some(([, version]) => compareVersions(version, own.version) === 0)) continue;
-      if (newest === undefined || isWorthSending(context, own, newest)) lackedThere.push(own);
+    const remoteVersions = remoteById.get(id) ?? [];
+    const newest = remoteVersions[remoteVersions.length - 1];
+    for (const stored of getVersions(context.state, id)) {
+      if (remoteVersions.some(([, version]) => compareVersions(version, stored.version) === 0)) continue;
+      if (newest === undefined || isWorthSending(context, stored, newest)) lackedThere.push(stored);
     }
   }
-  const lackedHere = [...theirs.values()].flat().filter(([id, version]) => isMissingLocally(context, id, version));
+  const lackedHere = [...remoteById.values()].flat().filter(([id, version]) => isMissingLocally(context, id, version));
   sendVersions(context, from, lackedThere);
   const ids = [...new Set(lackedHere.map(([id]) => id))].slice(0, MAX_VERSIONS_PER_ROUND);
   if (ids.length > 0) send(context, from, { kind: "sendVersions", ids });
 }
 
 /** True for a version that the other replica needs from this one. Under `lastWrite` it does not need older versions. */
-function isWorthSending({ state }: StepContext, own: StoredVersion, [, newest]: HeldVersion): boolean {
-  return leaderlessConfigOf(state.config).conflictRule !== "lastWrite" || compareVersions(own.version, newest) > 0;
+function isWorthSending({ state }: StepContext, stored: StoredVersion, [, newest]: HeldVersion): boolean {
+  return leaderlessConfigOf(state.config).conflictRule !== "lastWrite" || compareVersions(stored.version, newest) > 0;
 }
 
 /** True for a version of the other replica that this replica needs. */
 function isMissingLocally({ state }: StepContext, id: string, version: HeldVersion[1]): boolean {
-  const held = getVersions(state, id);
-  const newest = held[held.length - 1];
+  const versions = getVersions(state, id);
+  const newest = versions[versions.length - 1];
   if (newest === undefined) return true;
   if (leaderlessConfigOf(state.config).conflictRule === "lastWrite")
     return compareVersions(version, newest.version) > 0;
-  return held.every((one) => compareVersions(one.version, version) !== 0);
+  return versions.every((stored) => compareVersions(stored.version, version) !== 0);
 }
 
 /** Sends another replica all versions of the items that it asks for. */
@@ -134,13 +136,13 @@ export function handleSendVersions(context: StepContext, from: ReplicaId, { ids 
 function isHeldBack({ state, at }: StepContext, id: string): boolean {
   const { repairDelay } = leaderlessConfigOf(state.config);
   if (!repairDelay) return false;
-  const held = getVersions(state, id);
-  const stamp = held.at(-1)?.version.stamp;
-  return stamp !== undefined && stamp.at + repairDelay > localClock(state, at) && held.every(({ item }) => item);
+  const versions = getVersions(state, id);
+  const stamp = versions.at(-1)?.version.stamp;
+  return stamp !== undefined && stamp.at + repairDelay > localClock(state, at) && versions.every(({ item }) => item);
 }
 
 function sendVersions(context: StepContext, to: ReplicaId, versions: readonly StoredVersion[]): void {
-  const sent = versions.filter(({ id }) => !isHeldBack(context, id)).slice(0, MAX_VERSIONS_PER_ROUND);
-  if (sent.length === 0) return;
-  send(context, to, { kind: "store", operation: 0, reason: "antiEntropy", versions: sent });
+  const batch = versions.filter(({ id }) => !isHeldBack(context, id)).slice(0, MAX_VERSIONS_PER_ROUND);
+  if (batch.length === 0) return;
+  send(context, to, { kind: "store", operation: 0, reason: "antiEntropy", versions: batch });
 }

@@ -11,43 +11,55 @@ export const MAX_VERSIONS = 16;
 /** Maximum number of entries in a write's causal context. */
 const MAX_CONTEXT_ENTRIES = 64;
 
-function contextIncludes(seen: readonly SeenWrites[], { coordinator, life, count }: Stamp): boolean {
-  return seen.some((one) => one.coordinator === coordinator && one.life === life && one.count >= count);
+function contextIncludes(causalContext: readonly SeenWrites[], { coordinator, life, count }: Stamp): boolean {
+  return causalContext.some(
+    (entry) => entry.coordinator === coordinator && entry.life === life && entry.count >= count,
+  );
 }
 
-/** True if the author of the version `later` had read the version `earlier`. Every author has read the initial data. */
-export function causallyFollows(later: Pick<StoredVersion, "seen">, earlier: Version): boolean {
-  return earlier.stamp === undefined || contextIncludes(later.seen, earlier.stamp);
+/**
+ * True if the author of the version `successor` had read the version `predecessor`. Every author has read the initial
+ * data.
+ */
+export function causallyFollows(successor: Pick<StoredVersion, "seen">, predecessor: Version): boolean {
+  return predecessor.stamp === undefined || contextIncludes(successor.seen, predecessor.stamp);
 }
 
-/** The causal context of a writer that has read the versions `held`. */
-export function causalContextOf(held: readonly StoredVersion[]): readonly SeenWrites[] {
-  const seen: SeenWrites[] = [];
-  const note = ({ coordinator, life, count }: SeenWrites) => {
-    const at = seen.findIndex((one) => one.coordinator === coordinator && one.life === life);
-    if (at === -1) seen.push({ coordinator, life, count });
-    else if ((seen[at]?.count ?? 0) < count) seen[at] = { coordinator, life, count };
+/** The causal context of a writer that has read `versions`. */
+export function causalContextOf(versions: readonly StoredVersion[]): readonly SeenWrites[] {
+  const causalContext: SeenWrites[] = [];
+  const include = ({ coordinator, life, count }: SeenWrites) => {
+    const index = causalContext.findIndex((entry) => entry.coordinator === coordinator && entry.life === life);
+    if (index === -1) causalContext.push({ coordinator, life, count });
+    else if ((causalContext[index]?.count ?? 0) < count) causalContext[index] = { coordinator, life, count };
   };
-  for (const { seen: earlier, version } of held) {
-    for (const one of earlier) note(one);
-    if (version.stamp !== undefined) note(version.stamp);
+  for (const { seen: ancestors, version } of versions) {
+    for (const entry of ancestors) include(entry);
+    if (version.stamp !== undefined) include(version.stamp);
   }
-  const recent = seen.sort((a, b) => a.life - b.life || a.coordinator - b.coordinator);
+  const recent = causalContext.sort((a, b) => a.life - b.life || a.coordinator - b.coordinator);
   return recent.slice(-MAX_CONTEXT_ENTRIES);
 }
 
-/** The versions of an item that a replica has after `version` is added to `held`; the same array if nothing changes. */
+/**
+ * The versions of an item that a replica has after `version` is added to `versions`; the same array if nothing changes.
+ */
 export function mergeVersion(
-  held: readonly StoredVersion[],
+  versions: readonly StoredVersion[],
   version: StoredVersion,
   rule: ConflictRule,
 ): readonly StoredVersion[] {
-  const newest = held[held.length - 1];
+  const newest = versions[versions.length - 1];
   if (newest === undefined) return [version];
-  if (rule === "lastWrite") return compareVersions(version.version, newest.version) > 0 ? [version] : held;
-  if (held.some((one) => compareVersions(one.version, version.version) === 0 || causallyFollows(one, version.version)))
-    return held;
-  const kept = held.filter((one) => !causallyFollows(version, one.version));
-  const all = [...kept, version].sort((a, b) => compareVersions(a.version, b.version));
-  return all.slice(-MAX_VERSIONS);
+  if (rule === "lastWrite") return compareVersions(version.version, newest.version) > 0 ? [version] : versions;
+  if (
+    versions.some(
+      (candidate) =>
+        compareVersions(candidate.version, version.version) === 0 || causallyFollows(candidate, version.version),
+    )
+  )
+    return versions;
+  const concurrent = versions.filter((candidate) => !causallyFollows(version, candidate.version));
+  const merged = [...concurrent, version].sort((a, b) => compareVersions(a.version, b.version));
+  return merged.slice(-MAX_VERSIONS);
 }

@@ -15,8 +15,8 @@ const SHUTDOWN_GRACE_TIME = millis(500);
 
 /** Call this with each request to `peer`. */
 export function expectReply({ state, at }: StepContext, peer: ReplicaId): void {
-  const patience = state.config.leaderless?.forwardSearchesFor;
-  if (patience && !state.convictAt.has(peer)) state.convictAt.set(peer, after(at, patience));
+  const forwardTimeout = state.config.leaderless?.forwardSearchesFor;
+  if (forwardTimeout && !state.convictAt.has(peer)) state.convictAt.set(peer, after(at, forwardTimeout));
 }
 
 /** Call this with each message from `peer`. A peer that counts as down must first answer a search again. */
@@ -40,8 +40,8 @@ export function chooseForwardTarget(context: StepContext): ReplicaId | undefined
   const { state } = context;
   if (!forwardsSearches(state.config)) return undefined;
   const replicas = readReplicas(state.config);
-  const alive = countedAmong(state, replicas, replicas).filter(
+  const liveReplicas = countedAmong(state, replicas, replicas).filter(
     (id) => !isConvicted(context, id) && hasReadQuorum(state, replicas, [id]),
   );
-  return alive.length === 0 ? undefined : alive[nextBelow(state.rng, alive.length)];
+  return liveReplicas.length === 0 ? undefined : liveReplicas[nextBelow(state.rng, liveReplicas.length)];
 }

@@ -29,25 +29,25 @@ export function nextOperationNumber(state: Pick<LeaderlessState, "nextOperation"
   return state.nextOperation;
 }
 
-/** Stores a hint for each replica in `absent`, which has not confirmed the write. */
-export function storeHints(context: StepContext, absent: readonly ReplicaId[], stored: StoredVersion): void {
-  if (absent.length === 0) return;
+/** Stores a hint for each replica in `absentReplicas`, which has not confirmed the write. */
+export function storeHints(context: StepContext, absentReplicas: readonly ReplicaId[], stored: StoredVersion): void {
+  if (absentReplicas.length === 0) return;
   const { state, at } = context;
-  const fresh = absent.map((to): Hint => ({ to, keptAt: at, number: nextOperationNumber(state), stored }));
-  for (const to of absent) {
+  const newHints = absentReplicas.map((to): Hint => ({ to, keptAt: at, number: nextOperationNumber(state), stored }));
+  for (const to of absentReplicas) {
     if (!state.hints.some((hint) => hint.to === to)) report(context, { kind: "letterKept", for: to });
   }
   const { maxHints = DEFAULT_MAX_HINTS } = leaderlessConfigOf(state.config);
-  const tooMany = Math.max(0, state.hints.length + fresh.length - maxHints);
-  changeHints(context, fresh, state.hints.slice(0, tooMany));
+  const tooMany = Math.max(0, state.hints.length + newHints.length - maxHints);
+  changeHints(context, newHints, state.hints.slice(0, tooMany));
 }
 
 /** Sends the hints that were stored for a replica by `keptBy`, unless they are already in flight. */
 export function replayHints(context: StepContext, from: ReplicaId, keptBy = NEVER): void {
   const { state, at } = context;
   if (state.hints.length === 0) return;
-  const under = state.handing.get(from);
-  if (under !== undefined && under.until > at) return;
+  const handoff = state.handing.get(from);
+  if (handoff !== undefined && handoff.until > at) return;
   const hints = state.hints.filter(({ to, keptAt }) => to === from && keptAt <= keptBy);
   const newest = hints.at(-1);
   if (newest === undefined) return;
@@ -67,8 +67,12 @@ export function runHintRound(context: StepContext): void {
   const interval = ownDuration(state, later(MIN_HINT_INTERVAL, leaderlessConfigOf(state.config).hintInterval ?? ZERO));
   state.hintRoundAt = after(at, interval);
   for (const to of new Set(state.hints.map((hint) => hint.to))) {
-    const life = state.peerStartTimes.get(to) ?? ZERO;
-    replayHints(context, to, later(micros(at - interval), life === ZERO ? ZERO : after(life, COORDINATION_TIMEOUT)));
+    const peerStartedAt = state.peerStartTimes.get(to) ?? ZERO;
+    replayHints(
+      context,
+      to,
+      later(micros(at - interval), peerStartedAt === ZERO ? ZERO : after(peerStartedAt, COORDINATION_TIMEOUT)),
+    );
   }
 }
 
@@ -77,10 +81,10 @@ export function handleHintsAcknowledged(context: StepContext, from: ReplicaId, o
   const { state } = context;
   if ((state.handing.get(from)?.operation ?? operation) <= operation) state.handing.delete(from);
   // A confirmation of an earlier attempt counts too, since the writes in that attempt are stored.
-  const gone = state.hints.filter(({ to, number }) => to === from && number <= operation);
-  if (gone.length === 0) return;
-  changeHints(context, [], gone);
-  report(context, { kind: "lettersHandedOver", to: from, letters: gone.length });
+  const deliveredHints = state.hints.filter(({ to, number }) => to === from && number <= operation);
+  if (deliveredHints.length === 0) return;
+  changeHints(context, [], deliveredHints);
+  report(context, { kind: "lettersHandedOver", to: from, letters: deliveredHints.length });
 }
 
 /** Drops expired hints. */
@@ -88,9 +92,9 @@ export function dropOldHints(context: StepContext): void {
   const { state, at } = context;
   const { hintWindow = DEFAULT_HINT_WINDOW, tombstoneGrace } = leaderlessConfigOf(state.config);
   // Hints must expire before tombstones do. Otherwise a hint could resurrect a deleted item.
-  const lasts = earlier(hintWindow, micros(tombstoneGrace / 2));
+  const lifetime = earlier(hintWindow, micros(tombstoneGrace / 2));
   // Hints for a removed replica are obsolete, because its successor has streamed the data.
   const members = writeReplicas(state.config);
-  const old = state.hints.filter(({ keptAt, to }) => after(keptAt, lasts) <= at || !members.includes(to));
-  changeHints(context, [], old);
+  const expiredHints = state.hints.filter(({ keptAt, to }) => after(keptAt, lifetime) <= at || !members.includes(to));
+  changeHints(context, [], expiredHints);
 }

@@ -35,15 +35,15 @@ const initialLeavesCache = new WeakMap<Snapshot, readonly number[]>();
 export function buildMerkleTree(snapshot: Snapshot): number[] {
   let leaves = initialLeavesCache.get(snapshot);
   if (leaves === undefined) {
-    const made = new Array<number>(LEAVES).fill(0);
-    for (const { id, version } of snapshot.items) updateLeaf(made, id, version, 1);
-    leaves = made;
+    const newLeaves = new Array<number>(LEAVES).fill(0);
+    for (const { id, version } of snapshot.items) updateLeaf(newLeaves, id, version, 1);
+    leaves = newLeaves;
     initialLeavesCache.set(snapshot, leaves);
   }
   return leaves.slice();
 }
 
 /** The indexes of the leaves in which the two trees differ. */
-export function differingLeaves(own: readonly number[], others: readonly number[]): readonly number[] {
-  return own.flatMap((leaf, at) => (leaf === others[at] ? [] : [at]));
+export function differingLeaves(localLeaves: readonly number[], remoteLeaves: readonly number[]): readonly number[] {
+  return localLeaves.flatMap((leaf, index) => (leaf === remoteLeaves[index] ? [] : [index]));
 }

@@ -30,7 +30,7 @@ export function readReplicas(config: ClusterConfig): readonly ReplicaId[] {
 
 /** The replicas `ids`, by default all that get writes, without this one. */
 export function otherReplicas({ id, config }: Coordinator, ids = writeReplicas(config)): readonly ReplicaId[] {
-  return ids.filter((other) => other !== id);
+  return ids.filter((otherReplica) => otherReplica !== id);
 }
 
 /** The replicas among `ids` that count towards a quorum of `voters`. */
@@ -40,22 +40,22 @@ export function countedAmong(
   ids: readonly ReplicaId[],
 ): readonly ReplicaId[] {
   const { among } = leaderlessThreshold(config, id, voters, "readQuorum", conditions.excluded);
-  return ids.filter((other) => among.includes(other));
+  return ids.filter((replica) => among.includes(replica));
 }
 
-/** True if `ids` includes at least R of the replicas in `asked`. */
+/** True if `ids` includes at least R of the replicas in `readSet`. */
 export function hasReadQuorum(
   { id, config, conditions }: Coordinator,
-  asked: readonly ReplicaId[],
+  readSet: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): boolean {
-  return meetsQuorum([leaderlessThreshold(config, id, asked, "readQuorum", conditions.excluded)], ids);
+  return meetsQuorum([leaderlessThreshold(config, id, readSet, "readQuorum", conditions.excluded)], ids);
 }
 
 export function hasWriteQuorum(
   { id, config, conditions }: Coordinator,
   ids: readonly ReplicaId[],
-  excluded = conditions.excluded,
+  excludedIds = conditions.excluded,
 ): boolean {
-  return meetsQuorum(leaderlessWriteQuorum(config, announcedMembers(config), id, excluded), ids);
+  return meetsQuorum(leaderlessWriteQuorum(config, announcedMembers(config), id, excludedIds), ids);
 }

@@ -48,13 +48,13 @@ export function nextFetchAt({ fetches }: Pick<LeaderlessState, "fetches">): Micr
 /** Asks for the ranges that are due, for the first time or again. */
 export function requestRanges(context: StepContext): void {
   const { state, at } = context;
-  for (const one of state.fetches) {
-    if (one.askAt > at) continue;
-    const { from, range, operation, tries } = one;
+  for (const fetch of state.fetches) {
+    if (fetch.askAt > at) continue;
+    const { from, range, operation, tries } = fetch;
     const leaves = state.leaves.slice(range * RANGES, (range + 1) * RANGES);
     send(context, from, { kind: "askVersions", operation, known: [], under: { range, leaves } });
-    one.askAt = after(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(tries, MAX_TIMEOUT_DOUBLINGS))));
-    one.tries += 1;
+    fetch.askAt = after(at, micros(COORDINATION_TIMEOUT * (1 << Math.min(tries, MAX_TIMEOUT_DOUBLINGS))));
+    fetch.tries += 1;
   }
 }
 
@@ -66,10 +66,10 @@ export function handleRangeRequest(
   { range, leaves }: NonNullable<AskVersions["under"]>,
 ): void {
   const { state } = context;
-  const differing = leaves.flatMap((leaf, at) =>
-    leaf === state.leaves[range * RANGES + at] ? [] : [range * RANGES + at],
+  const differingIndexes = leaves.flatMap((leaf, index) =>
+    leaf === state.leaves[range * RANGES + index] ? [] : [range * RANGES + index],
   );
-  const ids = differing.length === 0 ? [] : [...itemIdsInLeaves(context, differing).values()].flat();
+  const ids = differingIndexes.length === 0 ? [] : [...itemIdsInLeaves(context, differingIndexes).values()].flat();
   send(context, to, { kind: "heldVersions", operation, held: [], newer: ids.flatMap((id) => getVersions(state, id)) });
 }
 
@@ -80,18 +80,18 @@ function fetchOf({ fetches }: LeaderlessState, number: number): Fetch | undefine
 /** Stores a range that was asked for, and asks for the next. Other answers are ignored. */
 export function handleRangeReply(context: StepContext, { operation, newer }: HeldVersions): void {
   const { state, at } = context;
-  const one = fetchOf(state, operation);
-  if (one === undefined || state.conditions.refusesWrites) return;
+  const fetch = fetchOf(state, operation);
+  if (fetch === undefined || state.conditions.refusesWrites) return;
   storeVersions(context, newer);
-  const range = one.range + 1;
-  Object.assign(one, { range, operation: nextOperationNumber(state), askAt: range < RANGES ? at : NEVER, tries: 0 });
+  const range = fetch.range + 1;
+  Object.assign(fetch, { range, operation: nextOperationNumber(state), askAt: range < RANGES ? at : NEVER, tries: 0 });
   if (range < RANGES) requestRanges(context);
-  else if (hasSlowSync(state)) state.written.push(one.operation);
-  else one.isStored = true;
+  else if (hasSlowSync(state)) state.written.push(fetch.operation);
+  else fetch.isStored = true;
 }
 
 /** Marks a stream as complete if this disk sync stored its last range. */
 export function recordFetchStored(state: LeaderlessState, operation: number): void {
-  const one = fetchOf(state, operation);
-  if (one !== undefined) one.isStored = true;
+  const fetch = fetchOf(state, operation);
+  if (fetch !== undefined) fetch.isStored = true;
 }

@@ -21,19 +21,20 @@ export function coordinateRead(context: StepContext, client: Address, requestId:
   const { state, at } = context;
   const operation = nextOperationNumber(state);
   const deadline = after(at, COORDINATION_TIMEOUT);
-  const read: OpenRead = {
+  const openRead: OpenRead = {
     ...{ kind: "read", operation, client, requestId, deadline, id },
     asked: readReplicas(state.config),
     answers: [],
     repairing: undefined,
     isAnswered: false,
   };
-  state.open.set(operation, read);
-  const own = getVersions(state, id);
+  state.open.set(operation, openRead);
+  const localVersions = getVersions(state, id);
   // All versions are asked for, not only newer ones: another replica may have one that conflicts with the newest.
-  const known = [[id, undefined]] as const;
-  for (const other of otherReplicas(state, read.asked)) send(context, other, { kind: "askVersions", operation, known });
-  handleReadReply(context, read, state.id, own);
+  const knownVersions = [[id, undefined]] as const;
+  for (const replica of otherReplicas(state, openRead.asked))
+    send(context, replica, { kind: "askVersions", operation, known: knownVersions });
+  handleReadReply(context, openRead, state.id, localVersions);
 }
 
 /** The versions that a replica would have if it received the versions of all `answers`. */
@@ -44,73 +45,77 @@ function mergeReplies(context: StepContext, answers: OpenRead["answers"]): reado
   return newest;
 }
 
-/** True if `held` includes all of the versions `newest`. */
-function hasAll(held: readonly StoredVersion[], newest: readonly StoredVersion[]): boolean {
-  return newest.every(({ version }) => held.some((one) => compareVersions(one.version, version) === 0));
+/** True if `versions` includes all of the versions `newest`. */
+function hasAll(versions: readonly StoredVersion[], newest: readonly StoredVersion[]): boolean {
+  return newest.every(({ version }) => versions.some((candidate) => compareVersions(candidate.version, version) === 0));
 }
 
-/** Handles an answer to a read: the replica `from` has the versions `held`. */
+/** Handles an answer to a read: the replica `from` has `versions`. */
 export function handleReadReply(
   context: StepContext,
-  read: OpenRead,
+  openRead: OpenRead,
   from: ReplicaId,
-  held: readonly StoredVersion[],
+  versions: readonly StoredVersion[],
 ): void {
   const { state } = context;
-  if (read.answers.some((answer) => answer.from === from)) return;
-  read.answers.push({ from, held });
+  if (openRead.answers.some((answer) => answer.from === from)) return;
+  openRead.answers.push({ from, held: versions });
   const { readRepair } = leaderlessConfigOf(state.config);
-  const isFirst = !read.isAnswered && read.repairing === undefined;
-  const heard = read.answers.map((answer) => answer.from);
-  if (isFirst && hasReadQuorum(state, read.asked, heard)) {
-    const counted = countedAmong(state, read.asked, heard);
+  const isFirst = !openRead.isAnswered && openRead.repairing === undefined;
+  const responders = openRead.answers.map((answer) => answer.from);
+  if (isFirst && hasReadQuorum(state, openRead.asked, responders)) {
+    const countedReplicas = countedAmong(state, openRead.asked, responders);
     answerOrRepair(
       context,
-      read,
-      read.answers.filter((answer) => counted.includes(answer.from)),
+      openRead,
+      openRead.answers.filter((answer) => countedReplicas.includes(answer.from)),
     );
   }
-  const isLast = read.asked.every((id) => heard.includes(id));
-  if (read.isAnswered && readRepair !== "off") repairStaleReplicas(context, read);
-  if (read.isAnswered && isLast) state.open.delete(read.operation);
+  const isLast = openRead.asked.every((id) => responders.includes(id));
+  if (openRead.isAnswered && readRepair !== "off") repairStaleReplicas(context, openRead);
+  if (openRead.isAnswered && isLast) state.open.delete(openRead.operation);
 }
 
 /** Answers the client of a read after R answers, or first repairs replicas until W of them have the newest version. */
-function answerOrRepair(context: StepContext, read: OpenRead, counted: OpenRead["answers"]): void {
+function answerOrRepair(context: StepContext, openRead: OpenRead, countedAnswers: OpenRead["answers"]): void {
   const { state } = context;
-  const newest = mergeReplies(context, counted);
-  const copies = counted.filter(({ held }) => hasAll(held, newest)).map(({ from }) => from);
+  const newest = mergeReplies(context, countedAnswers);
+  const holders = countedAnswers.filter(({ held }) => hasAll(held, newest)).map(({ from }) => from);
   const isBlocking = leaderlessConfigOf(state.config).readRepair === "blocking";
   // An item that was never written needs no repair.
-  if (!isBlocking || newest.length === 0 || hasWriteQuorum(state, copies)) {
-    answer(context, read, newest);
+  if (!isBlocking || newest.length === 0 || hasWriteQuorum(state, holders)) {
+    answer(context, openRead, newest);
     return;
   }
-  read.repairing = { copies, newest };
-  for (const other of otherReplicas(state)) {
-    if (copies.includes(other)) continue;
-    send(context, other, { kind: "store", operation: read.operation, reason: "repair", versions: newest });
+  openRead.repairing = { copies: holders, newest };
+  for (const replica of otherReplicas(state)) {
+    if (holders.includes(replica)) continue;
+    send(context, replica, { kind: "store", operation: openRead.operation, reason: "repair", versions: newest });
   }
-  if (copies.includes(state.id) || state.conditions.refusesWrites) return;
+  if (holders.includes(state.id) || state.conditions.refusesWrites) return;
   storeVersions(context, newest);
-  handleRepairAck(context, read, state.id);
+  handleRepairAck(context, openRead, state.id);
 }
 
 /** Handles the confirmation that the replica `from` has stored the newest version, which a read had sent it. */
-export function handleRepairAck(context: StepContext, read: OpenRead, from: ReplicaId): void {
-  const { repairing } = read;
+export function handleRepairAck(context: StepContext, openRead: OpenRead, from: ReplicaId): void {
+  const { repairing } = openRead;
   if (repairing === undefined || repairing.copies.includes(from)) return;
   repairing.copies.push(from);
-  if (read.isAnswered || !hasWriteQuorum(context.state, repairing.copies)) return;
-  answer(context, read, repairing.newest);
-  context.state.open.delete(read.operation);
+  if (openRead.isAnswered || !hasWriteQuorum(context.state, repairing.copies)) return;
+  answer(context, openRead, repairing.newest);
+  context.state.open.delete(openRead.operation);
 }
 
-function answer(context: StepContext, read: OpenRead, newest: readonly StoredVersion[]): void {
-  read.isAnswered = true;
+function answer(context: StepContext, openRead: OpenRead, newest: readonly StoredVersion[]): void {
+  openRead.isAnswered = true;
   const [item, ...siblings] = visibleItems(newest, leaderlessConfigOf(context.state.config).conflictRule);
-  const found = siblings.length === 0 ? { item } : { item, siblings };
-  reply(context, read, createReadAnswer(context, { kind: "item", ...found }, newest[newest.length - 1]?.version));
+  const itemFields = siblings.length === 0 ? { item } : { item, siblings };
+  reply(
+    context,
+    openRead,
+    createReadAnswer(context, { kind: "item", ...itemFields }, newest[newest.length - 1]?.version),
+  );
 }
 
 /** An answer for a client. Without a log, `appliedTo` is the newest version of the item, even if that is a delete. */
@@ -120,13 +125,14 @@ export function createReadAnswer({ state }: StepContext, answer: StoreAnswer, ne
 }
 
 /** Sends the newest versions to replicas that answered a read with older ones. The client does not wait for that. */
-function repairStaleReplicas(context: StepContext, read: OpenRead): void {
+function repairStaleReplicas(context: StepContext, openRead: OpenRead): void {
   const { state } = context;
-  const newest = mergeReplies(context, read.answers);
-  for (const answer of read.answers) {
+  const newest = mergeReplies(context, openRead.answers);
+  for (const answer of openRead.answers) {
     if (hasAll(answer.held, newest)) continue;
     if (answer.from === state.id) storeVersions(context, newest);
-    else send(context, answer.from, { kind: "store", operation: read.operation, reason: "repair", versions: newest });
+    else
+      send(context, answer.from, { kind: "store", operation: openRead.operation, reason: "repair", versions: newest });
     answer.held = newest;
   }
 }

@@ -30,15 +30,15 @@ export function handleStoreVersions(
 
 /** Tells a coordinator this replica's versions of some items, with the contents of those that it does not know yet. */
 export function handleAskVersions(context: StepContext, from: ReplicaId, { operation, known }: AskVersions): void {
-  const held: HeldVersion[] = [];
-  const newer: StoredVersion[] = [];
+  const heldVersions: HeldVersion[] = [];
+  const newerVersions: StoredVersion[] = [];
   for (const [id, version] of known) {
-    for (const one of getVersions(context.state, id)) {
-      held.push([id, one.version]);
-      if (version === undefined || compareVersions(one.version, version) > 0) newer.push(one);
+    for (const stored of getVersions(context.state, id)) {
+      heldVersions.push([id, stored.version]);
+      if (version === undefined || compareVersions(stored.version, version) > 0) newerVersions.push(stored);
     }
   }
-  send(context, from, { kind: "heldVersions", operation, held, newer });
+  send(context, from, { kind: "heldVersions", operation, held: heldVersions, newer: newerVersions });
 }
 
 /** The `k` items nearest to `query` in this replica's store. One with conflicting versions may appear several times. */

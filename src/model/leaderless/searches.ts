@@ -55,11 +55,11 @@ function startSearchRound(context: StepContext, search: OpenSearch): void {
   const { state } = context;
   const { query, depth: k, operation, forwardedTo } = search;
   state.open.set(operation, search);
-  for (const other of otherReplicas(state, search.asked)) {
+  for (const replica of otherReplicas(state, search.asked)) {
     // A peer that counts as down gets the search too. Its answer shows only that it is back.
-    if (forwardedTo !== undefined && other !== forwardedTo && !isConvicted(context, other)) continue;
-    send(context, other, { kind: "askNearest", operation, query, k });
-    expectReply(context, other);
+    if (forwardedTo !== undefined && replica !== forwardedTo && !isConvicted(context, replica)) continue;
+    send(context, replica, { kind: "askNearest", operation, query, k });
+    expectReply(context, replica);
   }
   handleNearestReply(context, search, state.id, searchLocally(context, query, k));
 }
@@ -76,11 +76,11 @@ function sortByScore(neighbours: Iterable<Neighbour>): Neighbour[] {
 function mergeLists(lists: OpenSearch["lists"], rule: ConflictRule): Neighbour[] {
   const byId = new Map<string, readonly Neighbour[]>();
   for (const neighbour of lists.flatMap(({ neighbours }) => neighbours)) {
-    const before = byId.get(neighbour.id) ?? [];
+    const previous = byId.get(neighbour.id) ?? [];
     const isNew = ({ version }: Neighbour) => compareVersions(neighbour.version, version) !== 0;
     const isNewer = ({ version }: Neighbour) => compareVersions(neighbour.version, version) > 0;
-    if (rule === "siblings" && before.every(isNew)) byId.set(neighbour.id, [...before, neighbour]);
-    else if (rule !== "siblings" && before.every(isNewer)) byId.set(neighbour.id, [neighbour]);
+    if (rule === "siblings" && previous.every(isNew)) byId.set(neighbour.id, [...previous, neighbour]);
+    else if (rule !== "siblings" && previous.every(isNewer)) byId.set(neighbour.id, [neighbour]);
   }
   return sortByScore([...byId.values()].flat());
 }
@@ -105,28 +105,31 @@ export function handleNearestReply(
   )
     return;
   const { confirmNeighbours, conflictRule } = leaderlessConfigOf(state.config);
-  const found = mergeLists(search.lists, conflictRule);
+  const mergedNeighbours = mergeLists(search.lists, conflictRule);
   if (!confirmNeighbours) {
-    finish(context, search, found);
+    finish(context, search, mergedNeighbours);
     return;
   }
-  const others = search.lists.map((list) => list.from).filter((id) => id !== state.id);
-  search.confirming = { awaited: others, found, newer: [] };
+  const otherResponders = search.lists.map((list) => list.from).filter((id) => id !== state.id);
+  search.confirming = { awaited: otherResponders, found: mergedNeighbours, newer: [] };
   // If conflicting versions are kept, all of them are needed, not only the newer ones.
-  const known = found.map(({ id, version }) => [id, conflictRule === "lastWrite" ? version : undefined] as const);
-  for (const other of others) send(context, other, { kind: "askVersions", operation: search.operation, known });
+  const knownVersions = mergedNeighbours.map(
+    ({ id, version }) => [id, conflictRule === "lastWrite" ? version : undefined] as const,
+  );
+  for (const replica of otherResponders)
+    send(context, replica, { kind: "askVersions", operation: search.operation, known: knownVersions });
   confirm(
     context,
     search,
-    search.lists.some((list) => list.from === state.id) ? localNewerVersions(context, found) : [],
+    search.lists.some((list) => list.from === state.id) ? localNewerVersions(context, mergedNeighbours) : [],
   );
 }
 
 /** This replica's versions of the found items: only newer ones, or all if the conflict rule keeps several. */
-function localNewerVersions({ state }: StepContext, found: readonly Neighbour[]): readonly StoredVersion[] {
-  const all = leaderlessConfigOf(state.config).conflictRule !== "lastWrite";
-  return found.flatMap(({ id, version }) =>
-    getVersions(state, id).filter((held) => all || compareVersions(held.version, version) > 0),
+function localNewerVersions({ state }: StepContext, neighbours: readonly Neighbour[]): readonly StoredVersion[] {
+  const keepsSiblings = leaderlessConfigOf(state.config).conflictRule !== "lastWrite";
+  return neighbours.flatMap(({ id, version }) =>
+    getVersions(state, id).filter((stored) => keepsSiblings || compareVersions(stored.version, version) > 0),
   );
 }
 
@@ -135,32 +138,32 @@ export function handleConfirmationReply(
   context: StepContext,
   search: OpenSearch,
   from: ReplicaId,
-  newer: readonly StoredVersion[],
+  newerVersions: readonly StoredVersion[],
 ): void {
   const { confirming } = search;
   if (confirming?.awaited.includes(from) !== true) return;
   confirming.awaited = confirming.awaited.filter((id) => id !== from);
-  confirm(context, search, newer);
+  confirm(context, search, newerVersions);
 }
 
 /**
  * Adds newer versions of the found items to a search. Once all replicas have reported theirs, answers the client, or
  * starts a round with longer lists if a nearer item may follow the end of a list.
  */
-function confirm(context: StepContext, search: OpenSearch, newer: readonly StoredVersion[]): void {
+function confirm(context: StepContext, search: OpenSearch, newerVersions: readonly StoredVersion[]): void {
   const { confirming } = search;
   if (confirming === undefined) return;
-  confirming.newer.push(...newer);
+  confirming.newer.push(...newerVersions);
   if (confirming.awaited.length > 0) return;
-  const found = rescoreWithNewerVersions(context, search, confirming.found, confirming.newer);
-  const last = found[search.k - 1];
+  const rescored = rescoreWithNewerVersions(context, search, confirming.found, confirming.newer);
+  const last = rescored[search.k - 1];
   const isHidden = search.lists.some(({ neighbours }) => {
     const end = neighbours[search.depth - 1];
     return end !== undefined && (last === undefined || end.score > last.score);
   });
   context.state.open.delete(search.operation);
   if (!isHidden) {
-    finish(context, search, found);
+    finish(context, search, rescored);
     return;
   }
   const operation = nextOperationNumber(context.state);
@@ -171,21 +174,21 @@ function confirm(context: StepContext, search: OpenSearch, newer: readonly Store
 function rescoreWithNewerVersions(
   { state }: StepContext,
   { query }: OpenSearch,
-  found: readonly Neighbour[],
-  newer: readonly StoredVersion[],
+  neighbours: readonly Neighbour[],
+  newerVersions: readonly StoredVersion[],
 ): readonly Neighbour[] {
-  if (newer.length === 0) return found;
+  if (newerVersions.length === 0) return neighbours;
   const { conflictRule } = leaderlessConfigOf(state.config);
-  const held = mergeVersionsByItem(newer, conflictRule);
+  const versionsById = mergeVersionsByItem(newerVersions, conflictRule);
   const store = createItemStore(EMPTY_SNAPSHOT);
-  for (const [id, versions] of held) updateVisibleItems(store, id, [], versions, conflictRule);
+  for (const [id, versions] of versionsById) updateVisibleItems(store, id, [], versions, conflictRule);
   const { items } = store;
-  const rescored = findNearest(store, () => items.values(), query, items.size).map(
+  const rescoredNeighbours = findNearest(store, () => items.values(), query, items.size).map(
     ({ item: { id, version }, score }) => {
       return { id: itemIdOf(id), score, version };
     },
   );
-  return sortByScore([...found.filter(({ id }) => !held.has(id)), ...rescored]);
+  return sortByScore([...neighbours.filter(({ id }) => !versionsById.has(id)), ...rescoredNeighbours]);
 }
 
 /** For each item, the versions that a replica would have after receiving all of `versions`. */
@@ -193,15 +196,16 @@ export function mergeVersionsByItem(
   versions: readonly StoredVersion[],
   rule: ConflictRule,
 ): ReadonlyMap<string, readonly StoredVersion[]> {
-  const held = new Map<string, readonly StoredVersion[]>();
-  for (const version of versions) held.set(version.id, mergeVersion(held.get(version.id) ?? [], version, rule));
-  return held;
+  const versionsById = new Map<string, readonly StoredVersion[]>();
+  for (const version of versions)
+    versionsById.set(version.id, mergeVersion(versionsById.get(version.id) ?? [], version, rule));
+  return versionsById;
 }
 
 const EMPTY_SNAPSHOT: Snapshot = { lastIncludedIndex: logIndex(0), lastIncludedTerm: term(0), items: [], requests: [] };
 
-function finish(context: StepContext, search: OpenSearch, found: readonly Neighbour[]): void {
+function finish(context: StepContext, search: OpenSearch, neighbours: readonly Neighbour[]): void {
   context.state.open.delete(search.operation);
-  const answer = createReadAnswer(context, { kind: "neighbours", neighbours: found.slice(0, search.k) });
+  const answer = createReadAnswer(context, { kind: "neighbours", neighbours: neighbours.slice(0, search.k) });
   reply(context, search, { ...answer, answeredBy: search.forwardedTo ?? answer.answeredBy });
 }

@@ -195,7 +195,7 @@ export function createLeaderlessReplica(
     deferred: [],
     indexRebuild: undefined,
   };
-  for (const [item, held] of peerDisk?.versions ?? []) setVersions(state, item, held);
+  for (const [item, versions] of peerDisk?.versions ?? []) setVersions(state, item, versions);
   applyIndexSetting(state);
   return state;
 }

@@ -111,8 +111,8 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
       handleAskNearest(context, from, message);
       break;
     case "heldNearest": {
-      const open = context.state.open.get(message.operation);
-      if (open?.kind === "search") handleNearestReply(context, open, from, message.neighbours);
+      const openOperation = context.state.open.get(message.operation);
+      if (openOperation?.kind === "search") handleNearestReply(context, openOperation, from, message.neighbours);
       break;
     }
     case "compareTrees":
@@ -127,22 +127,22 @@ function handleReplicaMessage(context: StepContext, from: ReplicaId, message: Le
 }
 
 function handleStored(context: StepContext, from: ReplicaId, operation: number): void {
-  const open = context.state.open.get(operation);
-  if (open?.kind === "write") handleWriteAck(context, operation, from);
-  else if (open?.kind === "read") handleRepairAck(context, open, from);
+  const openOperation = context.state.open.get(operation);
+  if (openOperation?.kind === "write") handleWriteAck(context, operation, from);
+  else if (openOperation?.kind === "read") handleRepairAck(context, openOperation, from);
 }
 
 function handleHeldVersions(context: StepContext, from: ReplicaId, message: HeldVersions): void {
-  const open = context.state.open.get(message.operation);
-  switch (open?.kind) {
+  const openOperation = context.state.open.get(message.operation);
+  switch (openOperation?.kind) {
     case "asking":
-      handleReadBeforeWriteReply(context, open, from, message.newer);
+      handleReadBeforeWriteReply(context, openOperation, from, message.newer);
       break;
     case "read":
-      handleReadReply(context, open, from, message.newer);
+      handleReadReply(context, openOperation, from, message.newer);
       break;
     case "search":
-      handleConfirmationReply(context, open, from, message.newer);
+      handleConfirmationReply(context, openOperation, from, message.newer);
       break;
     default:
       handleRangeReply(context, message);
@@ -156,11 +156,11 @@ function runMaintenance(context: StepContext): void {
     if (hintAt > at) break;
     hintUnconfirmedReplicas(context, operation);
   }
-  for (const open of state.open.values()) {
-    if (open.deadline > at) break;
-    state.open.delete(open.operation);
+  for (const openOperation of state.open.values()) {
+    if (openOperation.deadline > at) break;
+    state.open.delete(openOperation.operation);
     // Operations that are not writes have stored nothing, so their clients can ask again without harm.
-    if (open.kind === "write") timeOutWrite(context, open);
+    if (openOperation.kind === "write") timeOutWrite(context, openOperation);
   }
   if (state.compareAt <= at) startAntiEntropyRound(context);
   if (state.hintRoundAt <= at) runHintRound(context);
@@ -169,29 +169,29 @@ function runMaintenance(context: StepContext): void {
 
 function configure(context: StepContext, config: ClusterConfig): void {
   const { state, at, effects } = context;
-  const before = state.config;
+  const previousConfig = state.config;
   state.config = config;
-  if (config.peers?.configuration.logIndex !== before.peers?.configuration.logIndex) {
+  if (config.peers?.configuration.logIndex !== previousConfig.peers?.configuration.logIndex) {
     const members = writeReplicas(config);
     state.partners = state.partners.filter((id) => members.includes(id));
     resumeWritesAfterChange(
       context,
-      members.filter((id) => !writeReplicas(before).includes(id)),
+      members.filter((id) => !writeReplicas(previousConfig).includes(id)),
     );
     planFetches(state, at);
   }
   applyIndexSetting(state);
   cancelUnneededRebuild(state, at);
-  const onlyLast = leaderlessConfigOf(config).conflictRule === "lastWrite";
+  const isLastWriteWins = leaderlessConfigOf(config).conflictRule === "lastWrite";
   // With another conflict rule, items with several versions are shown differently.
-  for (const [id, held] of [...state.versions]) {
-    if (held.length < 2) continue;
-    const left = onlyLast ? held.slice(-1) : held;
-    setVersions(state, id, left);
-    if (onlyLast) effects.push({ kind: "persist", change: { kind: "versions", id, held: left } });
+  for (const [id, versions] of [...state.versions]) {
+    if (versions.length < 2) continue;
+    const keptVersions = isLastWriteWins ? versions.slice(-1) : versions;
+    setVersions(state, id, keptVersions);
+    if (isLastWriteWins) effects.push({ kind: "persist", change: { kind: "versions", id, held: keptVersions } });
   }
   state.compareAt = firstAntiEntropyAt(state, config, at);
-  if (config.leaderless?.hintInterval !== before.leaderless?.hintInterval)
+  if (config.leaderless?.hintInterval !== previousConfig.leaderless?.hintInterval)
     state.hintRoundAt = firstHintRoundAt(state, config, at);
 }
 
@@ -204,12 +204,12 @@ function mustWaitForSync(effect: Effect): boolean {
 }
 
 /** Begins a sync of the disk for a step's writes, if syncs take time. Messages about stored data wait until it ends. */
-function beginSync(state: LeaderlessState, effects: readonly Effect[], at: Micros, done: Micros): SyncEffects {
+function beginSync(state: LeaderlessState, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects {
   const lastEnd = lastSyncEnd(state);
-  const writes = effects.some(({ kind }) => kind === "persist") || state.written.length > 0;
-  if (!writes && !(effects.some(mustWaitForSync) && lastEnd > at)) return { effects, sync: undefined };
+  const writesToDisk = effects.some(({ kind }) => kind === "persist") || state.written.length > 0;
+  if (!writesToDisk && !(effects.some(mustWaitForSync) && lastEnd > at)) return { effects, sync: undefined };
   // A step that writes nothing waits for the current sync and begins none.
-  const endsAt = writes ? nextSyncEnd(state, done) : lastEnd;
+  const endsAt = writesToDisk ? nextSyncEnd(state, doneAt) : lastEnd;
   state.syncs.push(state.written.splice(0));
   const prompt = effects
     .filter((effect) => !mustWaitForSync(effect))
@@ -247,7 +247,7 @@ export const startLeaderlessReplica: typeof createLeaderlessReplica = (id, confi
 
 function streamingStatus({ fetchesFor: change, fetches }: LeaderlessState): Pick<ReplicaStatus, "fetched"> {
   if (change === undefined) return {};
-  const from = fetches.filter(({ isStored }) => isStored).map((one) => one.from);
+  const from = fetches.filter(({ isStored }) => isStored).map((fetch) => fetch.from);
   return { fetched: { change, from, share: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
 }
 

@@ -58,23 +58,28 @@ export function storeVersions(context: StepContext, versions: readonly StoredVer
   for (const version of versions) {
     if (isExpiredTombstone(context, version)) continue;
     const { id } = version;
-    const before = getVersions(state, id);
-    const held = mergeVersion(before, version, conflictRule);
-    if (held === before) continue;
-    if (before.length === MAX_VERSIONS && held.length === MAX_VERSIONS) report(context, { kind: "versionDropped", id });
-    setVersions(state, id, held);
-    if (state.startedEmpty && !isWrite && before.length === 0 && isOlderItem(state, version))
+    const previousVersions = getVersions(state, id);
+    const merged = mergeVersion(previousVersions, version, conflictRule);
+    if (merged === previousVersions) continue;
+    if (previousVersions.length === MAX_VERSIONS && merged.length === MAX_VERSIONS)
+      report(context, { kind: "versionDropped", id });
+    setVersions(state, id, merged);
+    if (state.startedEmpty && !isWrite && previousVersions.length === 0 && isOlderItem(state, version))
       extendIndexRebuild(state, at);
-    effects.push({ kind: "persist", change: { kind: "versions", id, held } });
+    effects.push({ kind: "persist", change: { kind: "versions", id, held: merged } });
   }
 }
 
-/** Adds the hints in `added` and removes the hints in `gone`, in memory and on disk. */
-export function changeHints({ state, effects }: StepContext, added: readonly Hint[], gone: readonly Hint[]): void {
-  if (added.length === 0 && gone.length === 0) return;
-  const removed = new Set(gone);
+/** Adds the hints in `added` and removes the hints in `removedHints`, in memory and on disk. */
+export function changeHints(
+  { state, effects }: StepContext,
+  added: readonly Hint[],
+  removedHints: readonly Hint[],
+): void {
+  if (added.length === 0 && removedHints.length === 0) return;
+  const removed = new Set(removedHints);
   state.hints = [...state.hints.filter((hint) => !removed.has(hint)), ...added];
-  effects.push({ kind: "persist", change: { kind: "letters", added, gone: gone.map(({ number }) => number) } });
+  effects.push({ kind: "persist", change: { kind: "letters", added, gone: removedHints.map(({ number }) => number) } });
 }
 
 /** Time at which the replica next has to act by itself. The maps `open` and `unconfirmed` are sorted by time. */

@@ -23,39 +23,39 @@ export function getVersions(
   { store, versions }: Pick<VersionStore, "store" | "versions">,
   id: string,
 ): readonly StoredVersion[] {
-  const written = versions.get(id);
-  if (written !== undefined) return written;
+  const itemVersions = versions.get(id);
+  if (itemVersions !== undefined) return itemVersions;
   const item = store.items.get(id);
   return item === undefined ? [] : [{ id, version: item.version, item, requestId: 0, seen: [] }];
 }
 
-/** Replaces the versions of the item `id` by `held`, and updates the hash tree and the shown items. */
-export function setVersions(holder: VersionStore, id: string, held: readonly StoredVersion[]): void {
+/** Replaces the versions of the item `id` by `storedVersions`, and updates the hash tree and the shown items. */
+export function setVersions(holder: VersionStore, id: string, storedVersions: readonly StoredVersion[]): void {
   const { store, versions, leaves, config } = holder;
   for (const { version } of getVersions(holder, id)) updateLeaf(leaves, id, version, -1);
-  for (const { version } of held) updateLeaf(leaves, id, version, 1);
+  for (const { version } of storedVersions) updateLeaf(leaves, id, version, 1);
   const { conflictRule } = leaderlessConfigOf(config);
-  const before = versions.get(id);
-  versions.set(id, held);
-  updateVisibleItems(store, id, before ?? [], held, conflictRule);
+  const previousVersions = versions.get(id);
+  versions.set(id, storedVersions);
+  updateVisibleItems(store, id, previousVersions ?? [], storedVersions, conflictRule);
 }
 
-/** Updates the searchable items after one item's versions change from `before` to `held`. */
+/** Updates the searchable items after one item's versions change from `previousVersions` to `versions`. */
 export function updateVisibleItems(
   store: ItemStore,
   id: string,
-  before: readonly StoredVersion[],
-  held: readonly StoredVersion[],
+  previousVersions: readonly StoredVersion[],
+  versions: readonly StoredVersion[],
   rule: ConflictRule,
 ): void {
-  for (const { version } of before.slice(0, -1)) {
+  for (const { version } of previousVersions.slice(0, -1)) {
     const sibling = siblingId(id, version);
     if (store.items.has(sibling)) replaceItem(store, sibling, undefined);
   }
-  const [item, ...siblings] = visibleItems(held, rule);
+  const [item, ...siblings] = visibleItems(versions, rule);
   replaceItem(store, id, item);
-  for (const other of siblings)
-    replaceItem(store, siblingId(id, other.version), { ...other, id: siblingId(id, other.version) });
+  for (const sibling of siblings)
+    replaceItem(store, siblingId(id, sibling.version), { ...sibling, id: siblingId(id, sibling.version) });
 }
 
 /** Separates an item's id from the stamp of one of its versions. Ids that users choose do not have this character. */
@@ -72,9 +72,9 @@ export function itemIdOf(id: string): string {
   return end === -1 ? id : id.slice(0, end);
 }
 
-/** The items that a replica shows for the versions `held`, the newest first: several under the rule `siblings`. */
-export function visibleItems(held: readonly StoredVersion[], rule: ConflictRule): readonly Item[] {
-  const items = held.flatMap(({ item }) => item ?? []);
+/** The items that a replica shows for `versions`, the newest first: several under the rule `siblings`. */
+export function visibleItems(versions: readonly StoredVersion[], rule: ConflictRule): readonly Item[] {
+  const items = versions.flatMap(({ item }) => item ?? []);
   const newest = items[items.length - 1];
   if (newest === undefined || items.length === 1) return items;
   if (rule === "siblings") return items.toReversed();
@@ -86,7 +86,7 @@ export function visibleItems(held: readonly StoredVersion[], rule: ConflictRule)
 function meanOf(items: readonly Item[], newest: Item): Item {
   const sum = new Float32Array(newest.embedding.values.length);
   for (const { embedding } of items) {
-    for (const [at, value] of embedding.values.entries()) sum[at] = (sum[at] ?? 0) + value;
+    for (const [dimension, value] of embedding.values.entries()) sum[dimension] = (sum[dimension] ?? 0) + value;
   }
   // Opposite vectors have no mean direction.
   if (sum.every((value) => value === 0)) return newest;

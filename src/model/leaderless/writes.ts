@@ -25,9 +25,9 @@ import { getVersions } from "./versionStore.ts";
  * forgotten afterwards.
  */
 function mayHaveBeenWritten({ state: { heard, life }, at }: StepContext, { requestId, waits }: WriteRequest): boolean {
-  for (const [earlier, until] of heard) {
-    if (until > at) break;
-    heard.delete(earlier);
+  for (const [earlierRequestId, expiresAt] of heard) {
+    if (expiresAt > at) break;
+    heard.delete(earlierRequestId);
   }
   if (waits === undefined) return false;
   const { since, until } = waits;
@@ -57,44 +57,47 @@ export function coordinateWrite(context: StepContext, client: Address, request: 
     return;
   }
   const operation = nextOperationNumber(state);
-  const own = getVersions(state, write.id);
+  const localVersions = getVersions(state, write.id);
   const deadline = after(at, COORDINATION_TIMEOUT);
-  const asking: ReadBeforeWrite = {
+  const pendingWrite: ReadBeforeWrite = {
     ...{ kind: "asking", operation, client, requestId, deadline, write },
     asked: readReplicas(state.config),
     answered: [],
-    known: own,
+    known: localVersions,
   };
   if (!asksBeforeWriting(state.config)) {
-    replicateWrite(context, asking);
+    replicateWrite(context, pendingWrite);
     return;
   }
-  state.open.set(operation, asking);
-  const newest = asksForAllVersions(state.config) ? undefined : own.at(-1)?.version;
-  const known = [[write.id, newest]] as const;
-  for (const other of otherReplicas(state, asking.asked))
-    send(context, other, { kind: "askVersions", operation, known });
-  handleReadBeforeWriteReply(context, asking, state.id, []);
+  state.open.set(operation, pendingWrite);
+  const newest = asksForAllVersions(state.config) ? undefined : localVersions.at(-1)?.version;
+  const knownVersions = [[write.id, newest]] as const;
+  for (const replica of otherReplicas(state, pendingWrite.asked))
+    send(context, replica, { kind: "askVersions", operation, known: knownVersions });
+  handleReadBeforeWriteReply(context, pendingWrite, state.id, []);
 }
 
 /** Handles a reply to the read that precedes a write: the requested versions on the replica `from`. */
 export function handleReadBeforeWriteReply(
   context: StepContext,
-  asking: ReadBeforeWrite,
+  pendingWrite: ReadBeforeWrite,
   from: ReplicaId,
-  newer: readonly StoredVersion[],
+  newerVersions: readonly StoredVersion[],
 ): void {
   const { state } = context;
   const { conflictRule } = leaderlessConfigOf(state.config);
-  for (const version of newer) asking.known = mergeVersion(asking.known, version, conflictRule);
-  if (!asking.answered.includes(from)) asking.answered.push(from);
-  if (!hasReadQuorum(state, asking.asked, asking.answered)) return;
-  replicateWrite(context, asking, asking.known.at(-1)?.version.stamp?.at);
+  for (const version of newerVersions) pendingWrite.known = mergeVersion(pendingWrite.known, version, conflictRule);
+  if (!pendingWrite.answered.includes(from)) pendingWrite.answered.push(from);
+  if (!hasReadQuorum(state, pendingWrite.asked, pendingWrite.answered)) return;
+  replicateWrite(context, pendingWrite, pendingWrite.known.at(-1)?.version.stamp?.at);
 }
 
-/** A version for a new write. Its stamp is by this replica's clock, but later than `above` and all earlier stamps. */
-function nextVersion({ state, at }: StepContext, above: Micros): Version {
-  const stamp = later(localClock(state, at), micros(later(state.lastStamp, above) + 1));
+/**
+ * A version for a new write. Its stamp is by this replica's clock, but later than `minimumStamp` and all earlier
+ * stamps.
+ */
+function nextVersion({ state, at }: StepContext, minimumStamp: Micros): Version {
+  const stamp = later(localClock(state, at), micros(later(state.lastStamp, minimumStamp) + 1));
   state.lastStamp = stamp;
   state.writes += 1;
   const { currentTerm: term, lastApplied: logIndex, id: coordinator, life, writes: count } = state;
@@ -108,10 +111,10 @@ function itemOf(write: WriteOperation, version: Version): Item | undefined {
 }
 
 /** Stamps a write and sends it to all replicas, including this one. */
-function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = ZERO): void {
+function replicateWrite(context: StepContext, pendingWrite: ReadBeforeWrite, minimumStamp = ZERO): void {
   const { state, at } = context;
-  const { operation, client, requestId, deadline, write, known } = asking;
-  const version = nextVersion(context, above);
+  const { operation, client, requestId, deadline, write, known } = pendingWrite;
+  const version = nextVersion(context, minimumStamp);
   const stored: StoredVersion = {
     id: write.id,
     version,
@@ -119,22 +122,22 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
     requestId,
     seen: causalContextOf(known),
   };
-  const open: OpenWrite = {
+  const openWrite: OpenWrite = {
     ...{ kind: "write", operation, client, requestId, deadline, stored },
     copies: [],
     skipped: state.conditions.excluded,
     isAnswered: false,
   };
-  state.open.set(operation, open);
+  state.open.set(operation, openWrite);
   state.unconfirmed.set(operation, state.config.leaderless?.hintInterval ? deadline : after(at, HINT_AFTER));
   const { refusesWrites } = state.conditions;
   storeVersions(context, [stored], true);
   // Conflicting versions are sent along, so that a later author who has read one of them has read all.
   const versions = refusesWrites ? [stored] : versionsIncluding(state, stored);
-  for (const other of otherReplicas(state)) {
-    if (open.skipped?.includes(other)) continue;
-    send(context, other, { kind: "store", operation, reason: "write", versions });
-    expectReply(context, other);
+  for (const replica of otherReplicas(state)) {
+    if (openWrite.skipped?.includes(replica)) continue;
+    send(context, replica, { kind: "store", operation, reason: "write", versions });
+    expectReply(context, replica);
   }
   if (refusesWrites) return;
   // The coordinator counts itself once the write is on its disk.
@@ -144,8 +147,8 @@ function replicateWrite(context: StepContext, asking: ReadBeforeWrite, above = Z
 
 /** All versions of an item on this replica, including `stored`, even if a newer version has replaced that one. */
 function versionsIncluding(state: LeaderlessState, stored: StoredVersion): readonly StoredVersion[] {
-  const held = getVersions(state, stored.id);
-  return held.includes(stored) ? held : [...held, stored];
+  const versions = getVersions(state, stored.id);
+  return versions.includes(stored) ? versions : [...versions, stored];
 }
 
 /** Records that the replica `from` has stored a write, and acknowledges the write once W replicas have. */
@@ -172,12 +175,12 @@ function checkWriteQuorum(context: StepContext, write: OpenWrite): void {
 /** After a membership change, sends the open writes to `newcomers` and checks their quorums again. */
 export function resumeWritesAfterChange(context: StepContext, newcomers: readonly ReplicaId[]): void {
   const { state } = context;
-  for (const open of [...state.open.values()]) {
-    if (open.kind !== "write") continue;
-    const { operation, stored } = open;
+  for (const openOperation of [...state.open.values()]) {
+    if (openOperation.kind !== "write") continue;
+    const { operation, stored } = openOperation;
     for (const to of otherReplicas(state, newcomers))
       send(context, to, { kind: "store", operation, reason: "write", versions: versionsIncluding(state, stored) });
-    checkWriteQuorum(context, open);
+    checkWriteQuorum(context, openOperation);
   }
 }
 
@@ -187,13 +190,13 @@ export function hintUnconfirmedReplicas(context: StepContext, operation: number)
   state.unconfirmed.delete(operation);
   const write = state.open.get(operation);
   if (write?.kind !== "write" || !leaderlessConfigOf(state.config).hintedHandoff) return;
-  const silent = otherReplicas(state).filter((id) => !write.copies.includes(id));
-  storeHints(context, silent, write.stored);
+  const silentReplicas = otherReplicas(state).filter((id) => !write.copies.includes(id));
+  storeHints(context, silentReplicas, write.stored);
 }
 
 /** Ends a write at its deadline. Without a quorum, the client is told that the outcome is unknown. */
 export function timeOutWrite(context: StepContext, write: OpenWrite): void {
   if (context.state.unconfirmed.has(write.operation)) hintUnconfirmedReplicas(context, write.operation);
-  const copies = countedAmong(context.state, readReplicas(context.state.config), write.copies).length;
-  if (!write.isAnswered) reply(context, write, { kind: "undecided", copies });
+  const ackCount = countedAmong(context.state, readReplicas(context.state.config), write.copies).length;
+  if (!write.isAnswered) reply(context, write, { kind: "undecided", copies: ackCount });
 }

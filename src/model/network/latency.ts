@@ -20,14 +20,14 @@ function normalDeviate(rng: RngState): number {
 
 function drawFromMixture(rng: RngState, parts: Extract<LatencyModel, { kind: "mixture" }>["parts"]): Micros {
   const total = parts.reduce((sum, part) => sum + part.weight, 0);
-  let left = nextFraction(rng) * total;
-  let chosen = present(parts[0], "a part of a mixture");
+  let remainingWeight = nextFraction(rng) * total;
+  let chosenPart = present(parts[0], "a part of a mixture");
   for (const part of parts) {
-    chosen = part;
-    left -= part.weight;
-    if (left < 0) break;
+    chosenPart = part;
+    remainingWeight -= part.weight;
+    if (remainingWeight < 0) break;
   }
-  return drawLatency(rng, chosen.model);
+  return drawLatency(rng, chosenPart.model);
 }
 
 /** One random latency in whole microseconds, not below zero. The caller applies the network's minimum. */

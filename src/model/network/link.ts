@@ -67,9 +67,9 @@ function drawTransitTime(
 }
 
 /** Time at which the last bit of a message leaves the sender, after all earlier messages. */
-function scheduleDeparture(link: Link, quality: LinkQuality, sending: OutgoingMessage): Micros {
-  if (quality.bandwidth === undefined) return sending.at;
-  link.freeAt = after(later(link.freeAt, sending.at), micros((sending.bytes * 1_000_000) / quality.bandwidth));
+function scheduleDeparture(link: Link, quality: LinkQuality, outgoing: OutgoingMessage): Micros {
+  if (quality.bandwidth === undefined) return outgoing.at;
+  link.freeAt = after(later(link.freeAt, outgoing.at), micros((outgoing.bytes * 1_000_000) / quality.bandwidth));
   return link.freeAt;
 }
 
@@ -80,17 +80,17 @@ export function dropUnsent(link: Link, at: Micros, lastDeliverAt: Micros): void 
 }
 
 /** Time at which a message arrives. Requests keep their order, except for a random share; replies need not. */
-function scheduleArrival(link: Link, quality: LinkQuality, minimumLatency: Micros, sending: OutgoingMessage): Micros {
-  const direct = after(
-    scheduleDeparture(link, quality, sending),
-    drawTransitTime(link, quality, minimumLatency, sending),
+function scheduleArrival(link: Link, quality: LinkQuality, minimumLatency: Micros, outgoing: OutgoingMessage): Micros {
+  const arrivalAt = after(
+    scheduleDeparture(link, quality, outgoing),
+    drawTransitTime(link, quality, minimumLatency, outgoing),
   );
   if (nextChance(link.rng, quality.reordering)) {
     // The message is held back by up to the longest latency, without delaying others.
-    return after(direct, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
+    return after(arrivalAt, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
   }
-  if (sending.messageClass === "reply") return direct;
-  link.lastDeliverAt = later(link.lastDeliverAt, direct);
+  if (outgoing.messageClass === "reply") return arrivalAt;
+  link.lastDeliverAt = later(link.lastDeliverAt, arrivalAt);
   return link.lastDeliverAt;
 }
 
@@ -110,9 +110,9 @@ export function faultFreeArrival(
   messageClass: MessageClass,
   at: Micros,
 ): Micros {
-  const direct = after(at, drawLinkLatency(link, quality, minimumLatency, messageClass));
-  if (messageClass === "reply") return direct;
-  if (direct > link.lastDeliverAt) link.lastDeliverAt = direct;
+  const arrivalAt = after(at, drawLinkLatency(link, quality, minimumLatency, messageClass));
+  if (messageClass === "reply") return arrivalAt;
+  if (arrivalAt > link.lastDeliverAt) link.lastDeliverAt = arrivalAt;
   return link.lastDeliverAt;
 }
 
@@ -124,15 +124,15 @@ export function transmit(
   link: Link,
   quality: LinkQuality,
   minimumLatency: Micros,
-  sending: OutgoingMessage,
+  outgoing: OutgoingMessage,
 ): Transmission {
   if (nextChance(link.rng, quality.loss) || link.cut) {
-    const arriveAt = after(sending.at, drawTransitTime(link, quality, minimumLatency, sending));
+    const arriveAt = after(outgoing.at, drawTransitTime(link, quality, minimumLatency, outgoing));
     return { lost: true, arriveAt, leavesAt: undefined, copyArrivesAt: undefined };
   }
-  const arriveAt = scheduleArrival(link, quality, minimumLatency, sending);
+  const arriveAt = scheduleArrival(link, quality, minimumLatency, outgoing);
   const leavesAt = quality.bandwidth === undefined ? undefined : link.freeAt;
-  const twice = nextChance(link.rng, quality.duplication);
-  const copyArrivesAt = twice ? scheduleArrival(link, quality, minimumLatency, sending) : undefined;
+  const isDuplicated = nextChance(link.rng, quality.duplication);
+  const copyArrivesAt = isDuplicated ? scheduleArrival(link, quality, minimumLatency, outgoing) : undefined;
   return { lost: false, arriveAt, leavesAt, copyArrivesAt };
 }

@@ -9,7 +9,7 @@ interface MonitoredKind {
   /** Makes a record of all writes by their true time, if no log orders them. */
   readonly truth: () => LeaderlessTruth | undefined;
   /** Makes a record of the versions that replicas lack, if there is no leader's log against which to measure lag. */
-  readonly lacks: (replicaCount: number, beginning: Snapshot) => DivergenceState | undefined;
+  readonly lacks: (replicaCount: number, initialSnapshot: Snapshot) => DivergenceState | undefined;
   /** Makes the state of the verdicts that only this cluster type has. */
   readonly judging: (cluster: ClusterConfig) => LeaderlessChecks | undefined;
 }

@@ -9,9 +9,9 @@ export interface Observer extends Partial<RunObserver> {
   /** Called when a search has ended in every shard of a sharded cluster. */
   merged?(answer: MergedAnswer): void;
   /** Called when a replica move starts, completes or is cancelled. */
-  moved?(news: MoveEvent): void;
+  moved?(event: MoveEvent): void;
   /** Called when a replacement replica starts, becomes a voter or is cancelled. */
-  rebuilt?(news: RebuildEvent): void;
+  rebuilt?(event: RebuildEvent): void;
   /** Called once at the end of a headless run. */
   finished?(): void;
 }
@@ -24,10 +24,10 @@ function ignoreEvent(): void {}
 function joinListeners<Event extends readonly unknown[]>(
   listeners: readonly (((...event: Event) => void) | undefined)[],
 ): (...event: Event) => void {
-  const wanted = listeners.filter((listener) => listener !== undefined);
-  if (wanted.length <= 1) return wanted[0] ?? ignoreEvent;
+  const definedListeners = listeners.filter((listener) => listener !== undefined);
+  if (definedListeners.length <= 1) return definedListeners[0] ?? ignoreEvent;
   return (...event) => {
-    for (const tell of wanted) tell(...event);
+    for (const listener of definedListeners) listener(...event);
   };
 }
 
@@ -36,20 +36,20 @@ function joinListeners<Event extends readonly unknown[]>(
  * events in a virtual minute, so the others are omitted beforehand, and combined observers are replaced by their parts.
  */
 export function combineObservers(observers: readonly Observer[]): RunObserver {
-  const parts = observers.flatMap((one) => combinedParts.get(one) ?? one);
-  const combined: RunObserver = {
-    request: joinListeners(parts.map((one) => one.request?.bind(one))),
-    replica: joinListeners(parts.map((one) => one.replica?.bind(one))),
-    client: joinListeners(parts.map((one) => one.client?.bind(one))),
-    controllerReceived: joinListeners(parts.map((one) => one.controllerReceived?.bind(one))),
-    sent: joinListeners(parts.map((one) => one.sent?.bind(one))),
-    lost: joinListeners(parts.map((one) => one.lost?.bind(one))),
-    second: joinListeners(parts.map((one) => one.second?.bind(one))),
-    restored: joinListeners(parts.map((one) => one.restored?.bind(one))),
-    fact: joinListeners(parts.map((one) => one.fact?.bind(one))),
+  const parts = observers.flatMap((observer) => combinedParts.get(observer) ?? observer);
+  const combinedObserver: RunObserver = {
+    request: joinListeners(parts.map((part) => part.request?.bind(part))),
+    replica: joinListeners(parts.map((part) => part.replica?.bind(part))),
+    client: joinListeners(parts.map((part) => part.client?.bind(part))),
+    controllerReceived: joinListeners(parts.map((part) => part.controllerReceived?.bind(part))),
+    sent: joinListeners(parts.map((part) => part.sent?.bind(part))),
+    lost: joinListeners(parts.map((part) => part.lost?.bind(part))),
+    second: joinListeners(parts.map((part) => part.second?.bind(part))),
+    restored: joinListeners(parts.map((part) => part.restored?.bind(part))),
+    fact: joinListeners(parts.map((part) => part.fact?.bind(part))),
   };
-  combinedParts.set(combined, parts);
-  return combined;
+  combinedParts.set(combinedObserver, parts);
+  return combinedObserver;
 }
 
 /** Lets `added` observe a cluster too, after the observers that it already has. */

@@ -38,7 +38,7 @@ interface WorstValues {
 const INITIAL_WORST_VALUES: WorstValues = { lag: ZERO, queueDepth: 0, recall: null };
 
 /** Request ids of the acknowledged writes that will be undone. */
-function doomedIn({ state }: Run): readonly RequestId[] {
+function listPendingLosses({ state }: Run): readonly RequestId[] {
   return [...computeLosses(state, monitorOf(state)).doomed].map(({ requestId }) => requestId);
 }
 
@@ -53,28 +53,31 @@ export class RunMeter {
   readonly #availability: AvailabilityMeter;
   readonly #recall: RecallProbe;
   readonly #requests: SpanRequests;
-  readonly #before: WorldCounters;
+  readonly #initialCounters: WorldCounters;
   /** Writes that were doomed before the span, and do not count as its losses. */
-  readonly #doomedBefore: ReadonlySet<RequestId>;
+  readonly #initialPendingLosses: ReadonlySet<RequestId>;
   /** Writes that were found lost within the span. */
-  readonly #lost = new Set<RequestId>();
+  readonly #lostRequestIds = new Set<RequestId>();
   readonly #discardedBefore: number;
   readonly #recoveredBefore: number;
   readonly #startedAt: Micros;
   readonly #lateLostBefore: number;
   readonly #spacing: Micros;
   readonly points: SeriesPoint[] = [];
-  #gathering: WorstValues = { ...INITIAL_WORST_VALUES };
+  #worstValues: WorstValues = { ...INITIAL_WORST_VALUES };
   /** Number of acknowledged writes whose latencies are in earlier points. */
   #writesReported = 0;
   #nextPointAt: Micros;
 
-  /** Begins to measure `run`. `earlier`, a meter of this run or of its original, tells which requests are open. */
-  constructor(run: Run, spacing: Micros, earlier?: RunMeter) {
+  /**
+   * Begins to measure `run`. `previousMeter`, a meter of this run or of its original, tells which requests are open.
+   */
+  constructor(run: Run, spacing: Micros, previousMeter?: RunMeter) {
     this.#run = run;
     this.#spacing = spacing;
-    this.#latencies = earlier === undefined ? new RunLatencies() : earlier.#latencies.carriedOn();
-    this.#readQuality = earlier === undefined ? new ReadQuality(run.state) : earlier.#readQuality.carriedOn(run.state);
+    this.#latencies = previousMeter === undefined ? new RunLatencies() : previousMeter.#latencies.carriedOn();
+    this.#readQuality =
+      previousMeter === undefined ? new ReadQuality(run.state) : previousMeter.#readQuality.carriedOn(run.state);
     this.#availability = new AvailabilityMeter(run);
     this.#recall = new RecallProbe(run.state);
     this.#requests = observeSpanRequests(run.state);
@@ -82,8 +85,8 @@ export class RunMeter {
     this.#recoveredBefore = countRecoveredWrites(monitorOf(run.state).discarded);
     this.#startedAt = run.state.now;
     this.#lateLostBefore = countLateLosses(run);
-    this.#before = { ...run.state.counters };
-    this.#doomedBefore = new Set(doomedIn(run));
+    this.#initialCounters = { ...run.state.counters };
+    this.#initialPendingLosses = new Set(listPendingLosses(run));
     this.#nextPointAt = run.state.now;
     const observers = [this.#latencies, this.#readQuality, this.#availability, this.#recall, this.#requests];
     run.state.observer = combineObservers([...observers.map(({ observer }) => observer), this.#lossObserver]);
@@ -91,7 +94,7 @@ export class RunMeter {
 
   readonly #lossObserver: Observer = {
     fact: ({ fact }) => {
-      if (fact.kind === "writeLost") this.#lost.add(fact.requestId);
+      if (fact.kind === "writeLost") this.#lostRequestIds.add(fact.requestId);
     },
   };
 
@@ -99,11 +102,11 @@ export class RunMeter {
   sample(): void {
     const { state } = this.#run;
     const { lag, queueDepth } = monitorOf(state).lanesAt(state, state.now);
-    const gathering = this.#gathering;
-    gathering.lag = micros(Math.max(gathering.lag, ...lag));
-    gathering.queueDepth = Math.max(gathering.queueDepth, ...queueDepth);
+    const worstValues = this.#worstValues;
+    worstValues.lag = micros(Math.max(worstValues.lag, ...lag));
+    worstValues.queueDepth = Math.max(worstValues.queueDepth, ...queueDepth);
     const { latest } = this.#recall;
-    if (latest !== null) gathering.recall = Math.min(gathering.recall ?? 1, latest);
+    if (latest !== null) worstValues.recall = Math.min(worstValues.recall ?? 1, latest);
     if (state.now >= this.#nextPointAt) this.#addPoint();
   }
 
@@ -115,7 +118,7 @@ export class RunMeter {
 
   #addPoint(): void {
     this.points.push(this.#point());
-    this.#gathering = { ...INITIAL_WORST_VALUES };
+    this.#worstValues = { ...INITIAL_WORST_VALUES };
     this.#nextPointAt = after(this.#nextPointAt, this.#spacing);
   }
 
@@ -124,22 +127,22 @@ export class RunMeter {
     this.#writesReported += writes.length;
     return {
       at: this.#run.state.now,
-      ...this.#gathering,
-      writeMs: writes.length === 0 ? null : writes.reduce((most, value) => Math.max(most, value), 0),
+      ...this.#worstValues,
+      writeMs: writes.length === 0 ? null : writes.reduce((max, value) => Math.max(max, value), 0),
       acknowledged: countWriteOutcomes(this.#requests.account).acknowledged,
       lost: this.#losses(),
       stale: this.#readQuality.report().stale,
     };
   }
 
-  #since(counter: keyof WorldCounters): number {
-    return this.#run.state.counters[counter] - this.#before[counter];
+  #countSinceStart(counter: keyof WorldCounters): number {
+    return this.#run.state.counters[counter] - this.#initialCounters[counter];
   }
 
   /** Number of acknowledged writes that were lost in this span, doomed ones included. */
   #losses(): number {
-    const gone = new Set([...this.#lost, ...doomedIn(this.#run)]);
-    return [...gone].filter((requestId) => !this.#doomedBefore.has(requestId)).length;
+    const lostRequestIds = new Set([...this.#lostRequestIds, ...listPendingLosses(this.#run)]);
+    return [...lostRequestIds].filter((requestId) => !this.#initialPendingLosses.has(requestId)).length;
   }
 
   /** All measures up to the run's present time. */
@@ -148,12 +151,12 @@ export class RunMeter {
     const { served, stale } = this.#readQuality.report();
     const { mean, least } = this.#recall.summary();
     const { write, client } = this.#latencies.report();
-    const waits = this.#latencies.answersAtClient();
-    const answers = quantilesOf(waits);
+    const clientLatencies = this.#latencies.answersAtClient();
+    const answers = quantilesOf(clientLatencies);
     const { account } = this.#requests;
     const { acknowledged, unknown, failed, skipped } = countWriteOutcomes(account);
     const clients = summarizeRequests(account, state.now);
-    const recovered = countRecoveredWrites(monitorOf(state).discarded) - this.#recoveredBefore;
+    const recoveredCount = countRecoveredWrites(monitorOf(state).discarded) - this.#recoveredBefore;
     return {
       acknowledged,
       unknown,
@@ -162,7 +165,7 @@ export class RunMeter {
       lost: this.#losses(),
       lostAfterTimeout: Math.max(0, countLateLosses(this.#run) - this.#lateLostBefore),
       discarded: Math.max(0, monitorOf(state).discarded.count - this.#discardedBefore),
-      recovered: Math.min(this.#losses(), Math.max(0, recovered)),
+      recovered: Math.min(this.#losses(), Math.max(0, recoveredCount)),
       clients,
       ...countStalledRequests(clients, client, toSeconds(between(this.#startedAt, state.now))),
       missing: missingWrites(state, monitorOf(state), state.counters.writesAcknowledged),
@@ -177,9 +180,9 @@ export class RunMeter {
       clientReadP50: answers.p50,
       clientReadP99: answers.p99,
       clientWrites: toHistogram(this.#latencies.writesFrom(0)),
-      clientReads: toHistogram(waits),
+      clientReads: toHistogram(clientLatencies),
       unavailable: this.#availability.unavailable(),
-      leaderChanges: hasLeader(state.config.cluster) ? this.#since("leaderChanges") : null,
+      leaderChanges: hasLeader(state.config.cluster) ? this.#countSinceStart("leaderChanges") : null,
     };
   }
 }

@@ -6,10 +6,10 @@ import { type ClusterEvent, isKeyEvent } from "../protocol/events/events.ts";
 import type { NextEventRequest, SeekableEvent } from "../protocol/session.ts";
 import { combineObservers } from "./combineObservers.ts";
 
-/** True if `event` is a fact of the kind `what`. A commit is not reported as a fact; {@link EventSearch} finds it. */
-export function isWantedEvent(what: SeekableEvent, event: ClusterEvent): boolean {
+/** True if `event` is a fact of `eventKind`. A commit is not reported as a fact; {@link EventSearch} finds it. */
+export function isWantedEvent(eventKind: SeekableEvent, event: ClusterEvent): boolean {
   const { fact } = event;
-  switch (what) {
+  switch (eventKind) {
     case "election":
       return fact.kind === "electionStarted" && !fact.preVote;
     case "decision":
@@ -42,11 +42,11 @@ export class EventSearch {
     this.#to = to;
     this.#observers = run.clusters.map(({ state }) => state.observer);
     for (const [shard, cluster] of run.clusters.entries()) {
-      const after = getShard({ clusters: to.after }, shard);
-      const fact = (event: ClusterEvent) => {
-        if (cluster.fact > after.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
+      const startPosition = getShard({ clusters: to.after }, shard);
+      const onEvent = (event: ClusterEvent) => {
+        if (cluster.fact > startPosition.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
       };
-      cluster.state.observer = combineObservers([cluster.state.observer ?? {}, { fact }]);
+      cluster.state.observer = combineObservers([cluster.state.observer ?? {}, { fact: onEvent }]);
     }
     this.#commits = run.clusters.map(
       ({ replicas }) => new Map([...replicas.values()].map(({ id, commitIndex }) => [id, commitIndex])),
@@ -60,16 +60,16 @@ export class EventSearch {
   }
 
   leave(): void {
-    for (const [at, { state }] of this.#run.clusters.entries()) state.observer = this.#observers[at];
+    for (const [index, { state }] of this.#run.clusters.entries()) state.observer = this.#observers[index];
   }
 
   #lookForCommit(): void {
-    for (const [at, { replicas, event }] of this.#run.clusters.entries()) {
-      const isBehind = event > getShard({ clusters: this.#to.after }, at).event;
-      const known = this.#commits[at];
+    for (const [index, { replicas, event }] of this.#run.clusters.entries()) {
+      const isBehind = event > getShard({ clusters: this.#to.after }, index).event;
+      const commitIndexes = this.#commits[index];
       for (const { id, commitIndex, role } of replicas.values()) {
-        if (role === "leader" && commitIndex > (known?.get(id) ?? 0) && isBehind) this.#hasSeen = true;
-        known?.set(id, commitIndex);
+        if (role === "leader" && commitIndex > (commitIndexes?.get(id) ?? 0) && isBehind) this.#hasSeen = true;
+        commitIndexes?.set(id, commitIndex);
       }
     }
   }

@@ -57,48 +57,57 @@ export interface LoggedWrite extends Version {
 }
 
 /**
- * Compares `version` of the item `id` with `stood`, the newest acknowledged version at some time: negative if older,
+ * Compares `version` of the item `id` with `latest`, the newest acknowledged version at some time: negative if older,
  * positive if newer, else zero. Without a leader, stamps may mislead, so the true time decides what is outdated.
  */
 export function compareToTruth(
   { peers }: GroundTruth,
   id: string,
   version: Version,
-  stood: Pick<ItemTruth, "version" | "outdatedAt">,
+  latest: Pick<ItemTruth, "version" | "outdatedAt">,
 ): number {
-  const order = compareVersions(version, stood.version);
-  if (peers === undefined || stood.outdatedAt === undefined || order === 0) return order;
-  if (endOfWrite(peers, id, version) < stood.outdatedAt) return -1;
-  return Math.max(0, order);
+  const comparison = compareVersions(version, latest.version);
+  if (peers === undefined || latest.outdatedAt === undefined || comparison === 0) return comparison;
+  if (endOfWrite(peers, id, version) < latest.outdatedAt) return -1;
+  return Math.max(0, comparison);
 }
 
-/** Compares like {@link compareToTruth}, but with `wanted`, the newest acknowledged version of the present. */
-export function compareToCurrentTruth(state: GroundTruth, id: string, version: Version, wanted: Version): number {
-  const known = state.peers === undefined ? undefined : state.truth.get(id);
-  return compareToTruth(state, id, version, known ?? { version: wanted });
+/** Compares like {@link compareToTruth}, but with `expectedVersion`, the newest acknowledged version of the present. */
+export function compareToCurrentTruth(
+  state: GroundTruth,
+  id: string,
+  version: Version,
+  expectedVersion: Version,
+): number {
+  const latest = state.peers === undefined ? undefined : state.truth.get(id);
+  return compareToTruth(state, id, version, latest ?? { version: expectedVersion });
 }
 
 /** Updates an item's newest acknowledged version after an acknowledgement, in a leaderless cluster. */
 export function acknowledgeWithoutLeader(
   state: GroundTruth,
-  peers: LeaderlessTruth,
+  leaderlessTruth: LeaderlessTruth,
   acknowledged: Omit<AcknowledgedWrite, "copies" | "lost">,
 ): void {
   const { id } = acknowledged.operation;
-  const before = state.truth.get(id);
-  const { write, item, beganAt } = recordWriteEnd(peers, { ...acknowledged, copies: new Uint8Array(0), lost: false });
+  const previous = state.truth.get(id);
+  const { write, item, beganAt } = recordWriteEnd(leaderlessTruth, {
+    ...acknowledged,
+    copies: new Uint8Array(0),
+    lost: false,
+  });
   state.truth.set(id, { version: write.version, item, write, outdatedAt: beganAt });
-  notifyCaches(state, id, before?.item, item);
+  notifyCaches(state, id, previous?.item, item);
 }
 
 /** Makes a write its item's newest acknowledged version, unless a newer version is acknowledged already. */
 export function putTruth(state: GroundTruth, write: AcknowledgedWrite): void {
   const { operation, version } = write;
-  const before = state.truth.get(operation.id);
-  if (before !== undefined && compareVersions(before.version, version) > 0) return;
+  const previous = state.truth.get(operation.id);
+  if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
   const item = writtenItem(operation, version);
   state.truth.set(operation.id, { version, item, write });
-  notifyCaches(state, operation.id, before?.item, item);
+  notifyCaches(state, operation.id, previous?.item, item);
 }
 
 /** All acknowledged items that are not deleted. */
@@ -108,8 +117,8 @@ export function* listAcknowledgedItems({ truth }: GroundTruth): Iterable<Item> {
 
 /** True for a version that is newer than every acknowledged version of its item. */
 export function isNewerThanTruth(state: GroundTruth, { id, version }: Pick<Item, "id" | "version">): boolean {
-  const known = state.truth.get(id);
-  return known === undefined || compareToTruth(state, id, version, known) > 0;
+  const latest = state.truth.get(id);
+  return latest === undefined || compareToTruth(state, id, version, latest) > 0;
 }
 
 /** The `k` acknowledged items nearest to `query`, best first. */
@@ -139,12 +148,12 @@ export function itemIn(item: Item, model: EmbeddingModel): Item {
 const cacheKeys = new WeakMap<GroundTruth["truth"], Readonly<Record<EmbeddingModel, object>>>();
 
 function cacheKeyFor(truth: GroundTruth["truth"], model: EmbeddingModel): object {
-  let known = cacheKeys.get(truth);
-  if (known === undefined) {
-    known = { 1: {}, 2: {} };
-    cacheKeys.set(truth, known);
+  let keysByModel = cacheKeys.get(truth);
+  if (keysByModel === undefined) {
+    keysByModel = { 1: {}, 2: {} };
+    cacheKeys.set(truth, keysByModel);
   }
-  return known[model];
+  return keysByModel[model];
 }
 
 /** Tells all caches that are derived from the truth that the item `id` has changed from `before` to `item`. */
@@ -153,8 +162,8 @@ function notifyCaches(state: GroundTruth, id: string, before: Item | undefined, 
   if (item !== undefined && modelOf(item.embedding) === 2) state.isMixed = true;
   updateMatrix(truth, id, item);
   recordItemChange(truth, id, before, item);
-  const known = cacheKeys.get(truth);
-  if (known === undefined) return;
-  updateMatrix(known[1], id, item && itemIn(item, 1));
-  updateMatrix(known[2], id, item && itemIn(item, 2));
+  const keysByModel = cacheKeys.get(truth);
+  if (keysByModel === undefined) return;
+  updateMatrix(keysByModel[1], id, item && itemIn(item, 1));
+  updateMatrix(keysByModel[2], id, item && itemIn(item, 2));
 }

@@ -1,10 +1,10 @@
 /** Exact statistics over all measured values, without sketches or buckets. */
 import type { Latency } from "../protocol/report.ts";
 
-/** The smallest value that at least `share` (from 0 to 1) of the `sorted` values do not exceed: the nearest rank. */
-function rank(sorted: Float64Array, share: number): number | null {
+/** The smallest value that at least `quantile` (from 0 to 1) of the `sorted` values do not exceed: the nearest rank. */
+function rank(sorted: Float64Array, quantile: number): number | null {
   // The position is rounded, since 0.999 * 1,000 is a little more than 999 in binary.
-  const position = Math.ceil(Math.round(share * sorted.length * 1e6) / 1e6) - 1;
+  const position = Math.ceil(Math.round(quantile * sorted.length * 1e6) / 1e6) - 1;
   return sorted[Math.max(0, position)] ?? null;
 }
 
@@ -28,29 +28,29 @@ export type Histogram = readonly number[];
 
 /** Puts values into the short form of a {@link Histogram}. */
 export function toHistogram(values: readonly number[]): Histogram {
-  const times = new Map<number, number>();
+  const countByValue = new Map<number, number>();
   for (const value of values) {
     const rounded = Number(value.toPrecision(3));
-    times.set(rounded, (times.get(rounded) ?? 0) + 1);
+    countByValue.set(rounded, (countByValue.get(rounded) ?? 0) + 1);
   }
-  return [...times].sort(([a], [b]) => a - b).flat();
+  return [...countByValue].sort(([a], [b]) => a - b).flat();
 }
 
-/** The smallest value that at least `share` (from 0 to 1) of all values in `spreads` do not exceed; null if none. */
-export function quantileOf(spreads: readonly Histogram[], share: number): number | null {
-  const times = new Map<number, number>();
+/** The smallest value that at least `quantile` (from 0 to 1) of all values in `spreads` do not exceed; null if none. */
+export function quantileOf(spreads: readonly Histogram[], quantile: number): number | null {
+  const countByValue = new Map<number, number>();
   for (const spread of spreads) {
-    for (let at = 0; at < spread.length; at += 2) {
-      const [value = 0, count = 0] = [spread[at], spread[at + 1]];
-      times.set(value, (times.get(value) ?? 0) + count);
+    for (let offset = 0; offset < spread.length; offset += 2) {
+      const [value = 0, count = 0] = [spread[offset], spread[offset + 1]];
+      countByValue.set(value, (countByValue.get(value) ?? 0) + count);
     }
   }
-  const sorted = [...times].sort(([a], [b]) => a - b);
-  const all = sorted.reduce((sum, [, count]) => sum + count, 0);
-  let left = Math.max(1, Math.ceil(Math.round(share * all * 1e6) / 1e6));
+  const sorted = [...countByValue].sort(([a], [b]) => a - b);
+  const totalCount = sorted.reduce((sum, [, count]) => sum + count, 0);
+  let remainingRank = Math.max(1, Math.ceil(Math.round(quantile * totalCount * 1e6) / 1e6));
   for (const [value, count] of sorted) {
-    left -= count;
-    if (left <= 0) return value;
+    remainingRank -= count;
+    if (remainingRank <= 0) return value;
   }
   return null;
 }

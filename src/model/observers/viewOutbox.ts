@@ -38,23 +38,23 @@ export interface ViewCursor {
 /** The value for a view that has seen nothing of the run yet. */
 export const INITIAL_VIEW_CURSOR: ViewCursor = { fact: 0, at: ZERO, sampleAt: ZERO };
 
-/** An empty outbox. It keeps facts and samples only if a view awaits them, and only those after `known`. */
-export function createOutbox(awaited: boolean, known: ViewCursor = INITIAL_VIEW_CURSOR): Outbox {
-  return { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [], awaited, known };
+/** An empty outbox. It keeps facts and samples only if a view awaits them, and only those after `cursor`. */
+export function createOutbox(isAwaited: boolean, cursor: ViewCursor = INITIAL_VIEW_CURSOR): Outbox {
+  return { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [], awaited: isAwaited, known: cursor };
 }
 
 /**
- * Takes over what the view has not yet pulled from `earlier`, as far as `outbox` counts it as known. A frame carries the
- * events of only one shard, so the other shards' events must survive a seek.
+ * Takes over what the view has not yet pulled from `previous`, as far as `outbox` counts it as known. A frame carries
+ * the events of only one shard, so the other shards' events must survive a seek.
  */
-export function inheritBacklog(outbox: Outbox, earlier: Outbox): void {
-  if (outbox === earlier) return;
+export function inheritBacklog(outbox: Outbox, previous: Outbox): void {
+  if (outbox === previous) return;
   const { fact, at, sampleAt } = outbox.known;
-  outbox.events = [...earlier.events.filter(({ sequence }) => sequence <= fact), ...outbox.events];
-  outbox.eventsOmitted += earlier.eventsOmitted;
-  outbox.lanes = [...earlier.lanes.filter((sample) => sample.at <= sampleAt), ...outbox.lanes];
-  outbox.recalls = [...earlier.recalls.filter((sample) => sample.at <= sampleAt), ...outbox.recalls];
-  outbox.writes = [...earlier.writes.filter((sample) => sample.at <= at), ...outbox.writes];
+  outbox.events = [...previous.events.filter(({ sequence }) => sequence <= fact), ...outbox.events];
+  outbox.eventsOmitted += previous.eventsOmitted;
+  outbox.lanes = [...previous.lanes.filter((sample) => sample.at <= sampleAt), ...outbox.lanes];
+  outbox.recalls = [...previous.recalls.filter((sample) => sample.at <= sampleAt), ...outbox.recalls];
+  outbox.writes = [...previous.writes.filter((sample) => sample.at <= at), ...outbox.writes];
 }
 
 /** Adds a fact to the outbox, unless the view knows the fact already. */
@@ -62,9 +62,9 @@ export function bufferEvent(outbox: Outbox, event: ClusterEvent): void {
   if (!outbox.awaited || event.sequence <= outbox.known.fact) return;
   outbox.events.push(event);
   if (outbox.events.length <= OUTBOX_LIMIT) return;
-  const kept = trimEvents(outbox.events);
-  outbox.eventsOmitted += outbox.events.length - kept.length;
-  outbox.events = kept;
+  const keptEvents = trimEvents(outbox.events);
+  outbox.eventsOmitted += outbox.events.length - keptEvents.length;
+  outbox.events = keptEvents;
 }
 
 /** Reports a fact that the monitor has noticed to all observers and to the view. Returns the fact's number. */
@@ -77,8 +77,8 @@ export function reportToAll(outbox: Outbox, cluster: ClusterView, at: Micros, fa
 /** Facts that stay if there are too many: the newest quarter of the limit, and older ones that are not from clients. */
 function trimEvents(events: readonly ClusterEvent[]): ClusterEvent[] {
   const recent = events.slice(-OUTBOX_LIMIT / 4);
-  const older = events.slice(0, -OUTBOX_LIMIT / 4).filter(({ source }) => source !== "client");
-  return [...older.slice(-OUTBOX_LIMIT / 2), ...recent];
+  const olderEvents = events.slice(0, -OUTBOX_LIMIT / 4).filter(({ source }) => source !== "client");
+  return [...olderEvents.slice(-OUTBOX_LIMIT / 2), ...recent];
 }
 
 /** Adds a sample of every replica's lag and queue depth. Too many samples are thinned. */

@@ -191,10 +191,10 @@ export interface RunComparison {
   advance(): Promise<ComparisonProgress>;
   /** Changes the columns' settings, and resolves to the results known so far. No run is computed twice. */
   choose(columns: readonly ComparedSettings[]): Promise<PerColumn<ComparedRun>>;
-  pictures(at: Micros, motion: ComparisonPlayback): Promise<PerColumn<Frame>>;
+  pictures(at: Micros, playback: ComparisonPlayback): Promise<PerColumn<Frame>>;
   /** Ends the comparison and its thread. */
   close(): void;
 }
 
 /** Starts a comparison in a thread of its own. */
-export type OpenComparison = (order: ComparisonRequest) => RunComparison;
+export type OpenComparison = (request: ComparisonRequest) => RunComparison;

@@ -89,7 +89,7 @@ export function isInitialVersion({ term, stamp }: Version): boolean {
   return term === 0 && stamp === undefined;
 }
 
-/** True if `one` comes before `other` in an answer: the higher score first, at equal scores the lower id. */
-export function isNearer(one: Neighbour, other: Neighbour): boolean {
-  return one.score > other.score || (one.score === other.score && one.id < other.id);
+/** True if `a` comes before `b` in an answer: the higher score first, at equal scores the lower id. */
+export function isNearer(a: Neighbour, b: Neighbour): boolean {
+  return a.score > b.score || (a.score === b.score && a.id < b.id);
 }

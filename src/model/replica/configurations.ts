@@ -17,11 +17,11 @@ export interface MembershipKnowledge {
 
 /** The configurations among these entries. */
 export function configurationsIn(entries: readonly Entry[]): readonly Configuration[] {
-  const found: Configuration[] = [];
+  const configurations: Configuration[] = [];
   for (const { term, index, operation } of entries) {
-    if (operation.kind === "members") found.push({ term, logIndex: index, members: operation.members });
+    if (operation.kind === "members") configurations.push({ term, logIndex: index, members: operation.members });
   }
-  return found;
+  return configurations;
 }
 
 /** The configuration at the end of a log's snapshot, and those among its entries. */
@@ -45,8 +45,8 @@ function isKnownCommitted({ commitIndex, settled }: MembershipKnowledge, configu
 }
 
 /** The last configuration that is known to be committed; undefined if the first members are. */
-export function lastCommitted(known: MembershipKnowledge): Configuration | undefined {
-  return known.configurations.findLast((configuration) => isKnownCommitted(known, configuration));
+export function lastCommitted(knowledge: MembershipKnowledge): Configuration | undefined {
+  return knowledge.configurations.findLast((configuration) => isKnownCommitted(knowledge, configuration));
 }
 
 /** The members that the last configuration in the log names, committed or not. */
@@ -55,15 +55,17 @@ export function writtenMembers({ config, configurations }: MembershipKnowledge):
 }
 
 /** The last members that are certainly committed. A configuration was committed before the next one was written. */
-export function settledMembers(known: MembershipKnowledge): Members {
-  const { config, configurations } = known;
+export function settledMembers(knowledge: MembershipKnowledge): Members {
+  const { config, configurations } = knowledge;
   const last = configurations.at(-1);
-  const settled = last === undefined || isKnownCommitted(known, last) ? last : configurations.at(-2);
-  return settled?.members ?? initialMembers(config.replicaCount);
+  const committed = last === undefined || isKnownCommitted(knowledge, last) ? last : configurations.at(-2);
+  return committed?.members ?? initialMembers(config.replicaCount);
 }
 
 /** The members by which votes and copies are counted. */
-export function effectiveMembers(known: MembershipKnowledge): Members {
-  const { changeCounts, controller } = known.config;
-  return changeCounts === "committed" && controller === undefined ? settledMembers(known) : writtenMembers(known);
+export function effectiveMembers(knowledge: MembershipKnowledge): Members {
+  const { changeCounts, controller } = knowledge.config;
+  return changeCounts === "committed" && controller === undefined
+    ? settledMembers(knowledge)
+    : writtenMembers(knowledge);
 }

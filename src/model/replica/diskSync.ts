@@ -25,10 +25,11 @@ export function recordAllStored(state: ReplicaState): void {
 
 /** Records that the log was replaced from the entry `from` on. Syncs that began before do not cover the new entries. */
 export function recordLogReplaced(state: ReplicaState, from: number): void {
-  const kept = logIndex(from - 1);
-  if (state.syncedIndex > kept) state.syncedIndex = kept;
-  for (const sync of state.syncs) if (sync.logTo > kept) sync.logTo = kept;
-  if (state.heldAnswer !== undefined && confirmedUpTo(state.heldAnswer.message) > kept) state.heldAnswer = undefined;
+  const lastKeptIndex = logIndex(from - 1);
+  if (state.syncedIndex > lastKeptIndex) state.syncedIndex = lastKeptIndex;
+  for (const sync of state.syncs) if (sync.logTo > lastKeptIndex) sync.logTo = lastKeptIndex;
+  if (state.heldAnswer !== undefined && confirmedUpTo(state.heldAnswer.message) > lastKeptIndex)
+    state.heldAnswer = undefined;
 }
 
 /** Records that the oldest sync of the disk in progress has ended. */
@@ -51,34 +52,34 @@ function asStored(answer: AppendReply | SnapshotReply, syncedIndex: LogIndex): A
 
 /** The part of the held answer that is on disk by now; undefined if the leader already knows it. */
 export function releaseAnswer(state: ReplicaState): Send | undefined {
-  const { heldAnswer: held, syncedIndex, currentTerm } = state;
-  if (held === undefined) return undefined;
-  const { to, message, toldTo } = held;
+  const { heldAnswer, syncedIndex, currentTerm } = state;
+  if (heldAnswer === undefined) return undefined;
+  const { to, message, toldTo } = heldAnswer;
   const isComplete = confirmedUpTo(message) <= syncedIndex;
   if (isComplete || message.term !== currentTerm) state.heldAnswer = undefined;
   // The leader of an earlier term no longer counts copies.
   if (message.term !== currentTerm) return undefined;
   if (isComplete) return { kind: "send", to, message };
   if (message.kind === "snapshotReply" || syncedIndex <= toldTo) return undefined;
-  state.heldAnswer = { ...held, toldTo: syncedIndex };
+  state.heldAnswer = { ...heldAnswer, toldTo: syncedIndex };
   return { kind: "send", to, message: asStored(message, syncedIndex) };
 }
 
 /** Holds an answer back until the disk has more, unless the answer that is already held promises more. */
-function hold(state: ReplicaState, { to }: Send, message: AppendReply | SnapshotReply): void {
-  const { heldAnswer: held, syncedIndex: toldTo } = state;
-  const isOfSameLeader = held?.to === to && held.message.term === message.term;
-  if (isOfSameLeader && confirmedUpTo(held.message) > confirmedUpTo(message)) return;
+function holdAnswer(state: ReplicaState, { to }: Send, message: AppendReply | SnapshotReply): void {
+  const { heldAnswer, syncedIndex: toldTo } = state;
+  const isOfSameLeader = heldAnswer?.to === to && heldAnswer.message.term === message.term;
+  if (isOfSameLeader && confirmedUpTo(heldAnswer.message) > confirmedUpTo(message)) return;
   state.heldAnswer = { to, message, toldTo };
 }
 
 /** The part of an answer to the leader that can be sent now; undefined if all of it waits for the disk. */
 function answerNow(state: ReplicaState, send: Send, message: AppendReply | SnapshotReply): Send | undefined {
-  const promises = message.kind === "appendReply" ? message.success : message.installed;
+  const isAcknowledgement = message.kind === "appendReply" ? message.success : message.installed;
   const isRoundAnswered = message.round <= state.answeredRound;
   state.answeredRound = later(state.answeredRound, message.round);
-  if (!promises || confirmedUpTo(message) <= state.syncedIndex) return send;
-  hold(state, send, message);
+  if (!isAcknowledgement || confirmedUpTo(message) <= state.syncedIndex) return send;
+  holdAnswer(state, send, message);
   // Entries between two heartbeats are answered once, when stored; heartbeats and chunks also at once.
   if (isRoundAnswered && message.kind === "appendReply") return undefined;
   return { ...send, message: asStored(message, state.syncedIndex) };
@@ -89,25 +90,25 @@ function isGrantedVote(message: Message): boolean {
 }
 
 /** Begins the sync of a step's writes, and separates the effects that wait for its end from those that happen now. */
-export function beginSync(state: ReplicaState, effects: readonly Effect[], at: Micros, done: Micros): SyncEffects {
-  const writes = effects.some(({ kind }) => kind === "persist");
-  const endsAt = nextSyncEnd(state, done);
+export function beginSync(state: ReplicaState, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects {
+  const writesToDisk = effects.some(({ kind }) => kind === "persist");
+  const endsAt = nextSyncEnd(state, doneAt);
   const prompt: Effect[] = [];
   const votes: Effect[] = [];
   for (const effect of effects) {
     if (effect.kind === "persist") {
       prompt.push({ kind: "persist", change: { ...effect.change, sync: { beginsAt: at, endsAt } } });
-    } else if (writes && effect.kind === "send" && isGrantedVote(effect.message)) {
+    } else if (writesToDisk && effect.kind === "send" && isGrantedVote(effect.message)) {
       votes.push(effect);
     } else if (
       effect.kind === "send" &&
       (effect.message.kind === "appendReply" || effect.message.kind === "snapshotReply")
     ) {
-      const now = answerNow(state, effect, effect.message);
-      if (now !== undefined) prompt.push(now);
+      const immediateAnswer = answerNow(state, effect, effect.message);
+      if (immediateAnswer !== undefined) prompt.push(immediateAnswer);
     } else prompt.push(effect);
   }
-  if (!writes) return { effects: prompt, sync: undefined };
+  if (!writesToDisk) return { effects: prompt, sync: undefined };
   state.syncs.push({ logTo: lastLogIndex(state.log) });
   return { effects: prompt, sync: { endsAt, effects: votes } };
 }

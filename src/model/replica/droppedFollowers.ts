@@ -10,20 +10,20 @@ import type { StepContext } from "./stepContext.ts";
 /** The writes that have found a follower silent wait until the controller removes it, or until it answers again. */
 function updateWithheldWrites({ writers }: ReplicaState, session: ControllerSession, isDropping: boolean): void {
   if (isDropping === session.dropped.length > 0) return;
-  const all = [...session.withheld, ...writers].sort(([one], [other]) => one - other);
+  const waitingWriters = [...session.withheld, ...writers].sort(([a], [b]) => a - b);
   writers.clear();
-  session.withheld = new Map(isDropping ? all : []);
-  if (!isDropping) for (const [index, writer] of all) writers.set(index, writer);
+  session.withheld = new Map(isDropping ? waitingWriters : []);
+  if (!isDropping) for (const [index, writer] of waitingWriters) writers.set(index, writer);
 }
 
 /**
- * Drops all silent followers among `listed`, or none if too few replicas would remain. An answer brings one back.
+ * Drops all silent followers among `listedIds`, or none if too few replicas would remain. An answer brings one back.
  * Returns true if withheld writes may now be acknowledged.
  */
 export function dropSilentFollowers(
   context: StepContext,
   session: ControllerSession,
-  listed: readonly ReplicaId[],
+  listedIds: readonly ReplicaId[],
 ): boolean {
   const { dropFollowerAfter } = session.config;
   if (dropFollowerAfter === undefined) return false;
@@ -31,12 +31,13 @@ export function dropSilentFollowers(
   const voters = session.assignment?.members.voters.length;
   // A leader that was frozen has sent nothing, so its followers' silence counts from when it woke.
   const activeSince = later(session.leadsSince, state.resumedAt ?? ZERO);
-  const silent = state.peers.filter(
-    ({ id, lastHeardAt }) => listed.includes(id) && at - later(lastHeardAt, activeSince) > dropFollowerAfter,
+  const silentFollowers = state.peers.filter(
+    ({ id, lastHeardAt }) => listedIds.includes(id) && at - later(lastHeardAt, activeSince) > dropFollowerAfter,
   );
   const isAllowed =
-    mayDropFollowers(state.config, voters) && listed.length - silent.length >= minimumInSync(state.config, voters);
-  const dropped = isAllowed ? silent.map(({ id }) => id) : [];
+    mayDropFollowers(state.config, voters) &&
+    listedIds.length - silentFollowers.length >= minimumInSync(state.config, voters);
+  const dropped = isAllowed ? silentFollowers.map(({ id }) => id) : [];
   const releasesWrites = dropped.length === 0 && session.withheld.size > 0;
   updateWithheldWrites(state, session, dropped.length > 0);
   session.dropped = dropped;

@@ -41,7 +41,7 @@ function rollBack(context: StepContext, from: LogIndex): void {
 }
 
 /** Appends new entries after removing a conflicting entry and all later ones (Raft figure 2, AppendEntries 3 and 4). */
-function store(context: StepContext, entries: readonly Entry[]): void {
+function storeEntries(context: StepContext, entries: readonly Entry[]): void {
   const { state } = context;
   const first = entries.find((entry) => termAt(state.log, entry.index) !== entry.term);
   if (first === undefined) return;
@@ -83,7 +83,7 @@ export function handleAppendEntries(context: StepContext, leader: ReplicaId, req
   state.parted = term(0);
   // A late chunk may have begun a snapshot that this log does not need.
   if (state.incoming !== undefined && usesPipelinedSnapshots(state.config, state.id)) state.incoming = undefined;
-  store(context, request.entries);
+  storeEntries(context, request.entries);
   const matchIndex = logIndex(request.prevLogIndex + request.entries.length);
   // The commit index rises only as far as the two logs are known to agree (Raft figure 2, AppendEntries 5).
   const commitIndex = Math.min(request.leaderCommit, matchIndex);

@@ -17,27 +17,29 @@ export function isNextLowPriority({ inbox, config }: MachineState): boolean {
 }
 
 export function enqueueInput({ inbox, config }: MachineState, input: ReplicaInput, at: Micros): readonly Effect[] {
-  const waiting = { at, input };
+  const queuedInput = { at, input };
   const hasPriorities = config.queueOrder === "readsLast";
   // Other inputs never overtake each other, even if some were queued behind reads before priorities were turned on.
-  if (hasPriorities && !isClientRead(waiting))
-    inbox.splice(inbox.findLastIndex((other) => !isClientRead(other)) + 1, 0, waiting);
-  else inbox.push(waiting);
+  if (hasPriorities && !isClientRead(queuedInput))
+    inbox.splice(inbox.findLastIndex((entry) => !isClientRead(entry)) + 1, 0, queuedInput);
+  else inbox.push(queuedInput);
   if (inbox.length <= INBOX_LIMIT) return [];
   inbox.splice(hasPriorities ? Math.max(0, inbox.findIndex(isClientRead)) : 0, 1);
   return [{ kind: "report", event: { kind: "inboxFull" } }];
 }
 
 /** With `dropsLateWrites`: true for a coordinator's write that has waited for longer than the coordinator does. */
-export function isLateWrite({ config }: MachineState, waiting: MachineState["inbox"][number], at: Micros): boolean {
-  const { input } = waiting;
+export function isLateWrite({ config }: MachineState, queuedInput: MachineState["inbox"][number], at: Micros): boolean {
+  const { input } = queuedInput;
   if (config.leaderless?.dropsLateWrites !== true || input.kind !== "message") return false;
-  return input.message.kind === "store" && input.message.reason === "write" && at - waiting.at >= COORDINATION_TIMEOUT;
+  return (
+    input.message.kind === "store" && input.message.reason === "write" && at - queuedInput.at >= COORDINATION_TIMEOUT
+  );
 }
 
 /** Drops the reads at the head of the queue that have reached the queue timeout, and returns their number. */
 export function dropExpiredReads({ inbox, config: { queueTimeout = ZERO } }: MachineState, at: Micros): number {
   if (queueTimeout === 0) return 0;
-  const firstKept = inbox.findIndex((waiting) => !isClientRead(waiting) || at - waiting.at < queueTimeout);
+  const firstKept = inbox.findIndex((queuedInput) => !isClientRead(queuedInput) || at - queuedInput.at < queueTimeout);
   return inbox.splice(0, firstKept < 0 ? inbox.length : firstKept).length;
 }

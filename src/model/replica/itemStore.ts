@@ -42,8 +42,8 @@ const payloadDigests = new WeakMap<ItemPayload, HashState>();
 
 /** The digest of a payload. Payloads are immutable and shared, so each thread hashes their texts only once. */
 function payloadDigest(payload: ItemPayload): HashState {
-  const known = payloadDigests.get(payload);
-  if (known !== undefined) return known;
+  const cached = payloadDigests.get(payload);
+  if (cached !== undefined) return cached;
   const hash = createHash();
   feedText(hash, payload.kind);
   feedText(hash, payload.name);
@@ -124,8 +124,8 @@ const recent: ({ readonly entry: Entry; readonly item: Item } | undefined)[] = n
 export function itemOf(entry: Entry): Item | undefined {
   const { operation, index } = entry;
   if (operation.kind !== "put") return undefined;
-  const known = recent[index % RECENT];
-  if (known?.entry === entry) return known.item;
+  const cached = recent[index % RECENT];
+  if (cached?.entry === entry) return cached.item;
   const { id, embedding, payload } = operation;
   const item = { id, embedding, payload, version: versionOf(entry) };
   recent[index % RECENT] = { entry, item };
@@ -151,8 +151,8 @@ export function undoEntry(store: ItemStore): void {
 /** All items in order of id, as they were before the last `newest` entries were applied. The store does not change. */
 export function itemsBefore(store: ItemStore, newest: number): Item[] {
   const items = new Map(store.items);
-  for (let at = store.undo.length - 1; at >= store.undo.length - newest; at -= 1) {
-    const record = store.undo[at];
+  for (let index = store.undo.length - 1; index >= store.undo.length - newest; index -= 1) {
+    const record = store.undo[index];
     if (record?.id === undefined) continue;
     if (record.previous === undefined) items.delete(record.id);
     else items.set(record.id, record.previous);

@@ -20,8 +20,8 @@ export function answerLeaderProbes(context: StepContext): void {
   if (state.leaderQuestions.size === 0) return;
   const leader = knownLeader(state);
   if (leader === undefined) return;
-  for (const [client, tried] of state.leaderQuestions) {
-    if (leader === tried && leader !== state.id) continue;
+  for (const [client, triedReplica] of state.leaderQuestions) {
+    if (leader === triedReplica && leader !== state.id) continue;
     state.leaderQuestions.delete(client);
     send(context, client, { kind: "leaderName", leader, term: state.currentTerm });
   }

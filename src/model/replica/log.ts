@@ -25,9 +25,9 @@ export function logEnd(log: Log): Version {
 
 /** The entry at `index`; undefined if the log does not reach it or the entry is part of the snapshot. */
 export function entryAt(log: Log, index: number): Entry | undefined {
-  const place = index - log.snapshot.lastIncludedIndex - 1;
+  const offset = index - log.snapshot.lastIncludedIndex - 1;
   // Engines look a negative place up as a name, which is slow.
-  return place < 0 ? undefined : log.entries[place];
+  return offset < 0 ? undefined : log.entries[offset];
 }
 
 /** Number of recent versions that are kept, so that the replicas of one thread share one object for each entry. */
@@ -36,8 +36,8 @@ const recent: (Version | undefined)[] = new Array(RECENT).fill(undefined);
 
 /** The version that an entry gives its item: the entry's term and index. */
 export function versionOf({ term, index }: Entry): Version {
-  const known = recent[index % RECENT];
-  if (known?.logIndex === index && known.term === term) return known;
+  const cached = recent[index % RECENT];
+  if (cached?.logIndex === index && cached.term === term) return cached;
   const version = { term, logIndex: index };
   recent[index % RECENT] = version;
   return version;

@@ -64,8 +64,8 @@ export interface ReplicaProgram<State extends MachineState> {
   effectsOf(state: State, input: ReplicaInput, at: Micros): readonly Effect[];
   /** Called after a step if a sync takes no time: everything is on disk. */
   noteAllStored(state: State): void;
-  /** Begins the sync of a step's writes, which the disk receives at time `done`. */
-  beginSync(state: State, effects: readonly Effect[], at: Micros, done: Micros): SyncEffects;
+  /** Begins the sync of a step's writes, which the disk receives at time `doneAt`. */
+  beginSync(state: State, effects: readonly Effect[], at: Micros, doneAt: Micros): SyncEffects;
   /** Called when the oldest sync has ended. */
   endSync(state: State): void;
 }

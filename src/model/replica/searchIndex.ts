@@ -37,8 +37,8 @@ const plans = new WeakMap<ItemStore, Plan>();
 
 /** The journal with which `store` would begin if its index was switched on now. */
 function plannedJournal(store: ItemStore, rng: RngState): Journal {
-  const known = plans.get(store);
-  if (known !== undefined && isCurrent(known, store, rng)) return known.journal;
+  const cached = plans.get(store);
+  if (cached !== undefined && isCurrent(cached, store, rng)) return cached.journal;
   const plan = { from: { ...rng }, journal: createJournal(store.items.values(), rng) };
   plans.set(store, plan);
   return plan.journal;
@@ -89,21 +89,21 @@ export function searchExactly(searcher: Searcher, query: Embedding, k: number): 
 
 /** The `k` items nearest to `query` by this replica's search: exact, or through its index. */
 export function searchStore(searcher: Searcher, query: Embedding, k: number): ScoredItem[] {
-  const indexed = indexedOf(searcher);
-  return (indexed && approximateNearest(indexed, query, k)) ?? searchExactly(searcher, query, k);
+  const indexedItems = indexedOf(searcher);
+  return (indexedItems && approximateNearest(indexedItems, query, k)) ?? searchExactly(searcher, query, k);
 }
 
 /** The path of a search through the index; undefined if searches are exact. */
 export function searchPath(searcher: Searcher, query: Embedding, k: number): SearchPath | undefined {
-  const indexed = indexedOf(searcher);
-  const path = indexed && stepsOfSearch(indexed, query, k);
+  const indexedItems = indexedOf(searcher);
+  const path = indexedItems && stepsOfSearch(indexedItems, query, k);
   return path === undefined ? undefined : { replicaId: searcher.id, ...path };
 }
 
 /** The size of the replica's index; undefined if it searches exactly. */
 export function measureIndexSize(searcher: Searcher): IndexSize | undefined {
-  const indexed = indexedOf(searcher);
-  return indexed && indexCounts(indexed);
+  const indexedItems = indexedOf(searcher);
+  return indexedItems && indexCounts(indexedItems);
 }
 
 const NOTHING_TO_DO: IndexProgress = { done: 0, total: 0 };
@@ -121,13 +121,13 @@ export function indexProgress(searcher: Searcher): IndexProgress {
 }
 
 /**
- * Makes up to `limit` missing insertions in the index; with `ahead`, in one that is about to be switched on. Returns
- * the progress. The replica's state does not change.
+ * Makes up to `limit` missing insertions in the index; with `upcomingConfig`, in one that is about to be switched on.
+ * Returns the progress. The replica's state does not change.
  */
-export function advanceIndex(searcher: Searcher, limit: number, ahead?: SearchIndexConfig): IndexProgress {
+export function advanceIndex(searcher: Searcher, limit: number, upcomingConfig?: SearchIndexConfig): IndexProgress {
   const { config, id } = searcher;
   const store = searchedStoreOf(searcher);
-  const index = indexSettingsOf({ searchIndex: ahead ?? config.searchIndex }, id);
+  const index = indexSettingsOf({ searchIndex: upcomingConfig ?? config.searchIndex }, id);
   if (index === undefined) return NOTHING_TO_DO;
   const journal = store.journal ?? plannedJournal(store, searcher.rng);
   advanceGraph(journal, index, limit, graphOwner(id, config.shard));

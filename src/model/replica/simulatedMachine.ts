@@ -22,7 +22,7 @@ export function processInput<State extends MachineState>(
   input: ReplicaInput,
   at: Micros,
 ): readonly Effect[] {
-  const effects = take(program, state, input, at);
+  const effects = takeInput(program, state, input, at);
   state.lateBy = lateBy(state, at);
   return effects;
 }
@@ -33,7 +33,7 @@ function lateBy({ inbox, busyUntil }: MachineState, at: Micros): Micros {
   return busyUntil > at ? micros(busyUntil - at) : ZERO;
 }
 
-function take<State extends MachineState>(
+function takeInput<State extends MachineState>(
   program: ReplicaProgram<State>,
   state: State,
   input: ReplicaInput,
@@ -56,12 +56,12 @@ function isOccupied(state: MachineState, at: Micros): boolean {
 }
 
 function changeConditions(state: MachineState, conditions: FaultConditions, at: Micros): readonly Effect[] {
-  const resumed = state.conditions.paused && !conditions.paused;
+  const hasResumed = state.conditions.paused && !conditions.paused;
   state.conditions = conditions;
   const { indexRebuild } = state;
   if (indexRebuild !== undefined) indexRebuild.progress = applyPause(indexRebuild.progress, conditions.paused, at);
   // Effects that were due during the pause leave now.
-  if (resumed) {
+  if (hasResumed) {
     state.resumedAt = at;
     state.busyUntil = later(state.busyUntil, at);
     state.deferred = state.deferred.map((deferred) => ({ ...deferred, at: later(deferred.at, at) }));
@@ -96,11 +96,11 @@ export function workTime(
   isRebuilding: boolean,
 ): Micros {
   const { processingCost } = costs;
-  const searching = searchesTakeTime(costs);
-  if (processingCost === 0 && !searching && slowFactor === 1) return ZERO;
-  const each = processingCost === 0 && slowFactor !== 1 ? SLOW_COST : processingCost;
-  const work = micros(each * slowFactor * (1 + entryCountOf(message)));
-  const k = searching ? neighboursAsked(message) : undefined;
+  const chargesForSearches = searchesTakeTime(costs);
+  if (processingCost === 0 && !chargesForSearches && slowFactor === 1) return ZERO;
+  const costPerMessage = processingCost === 0 && slowFactor !== 1 ? SLOW_COST : processingCost;
+  const work = micros(costPerMessage * slowFactor * (1 + entryCountOf(message)));
+  const k = chargesForSearches ? neighboursAsked(message) : undefined;
   return k === undefined ? work : micros(work + searchTime(costs, id, k, isRebuilding) * slowFactor);
 }
 
@@ -122,23 +122,23 @@ function work<State extends MachineState>(
       ? workTime(state.config, state.id, state.conditions, input.message, state.indexRebuild !== undefined)
       : ZERO;
   // A sync may end while the replica is busy. Messages that follow from it leave when the work is done.
-  const done = after(later(state.busyUntil, at), cost);
+  const doneAt = after(later(state.busyUntil, at), cost);
   const effects = program.effectsOf(state, input, at);
-  if (cost > 0) state.busyUntil = done;
+  if (cost > 0) state.busyUntil = doneAt;
   if (!hasSlowSync(state)) {
     program.noteAllStored(state);
-    return leaveAt(state, effects, at, done);
+    return leaveAt(state, effects, at, doneAt);
   }
-  const { effects: prompt, sync } = program.beginSync(state, effects, at, done);
+  const { effects: prompt, sync } = program.beginSync(state, effects, at, doneAt);
   if (sync !== undefined) defer(state, { at: sync.endsAt, effects: sync.effects, endsSync: true });
-  return leaveAt(state, prompt, at, done);
+  return leaveAt(state, prompt, at, doneAt);
 }
 
-/** Returns the effects that happen now, at time `at`. Messages are deferred until the work ends at `done`. */
-function leaveAt(state: MachineState, effects: readonly Effect[], at: Micros, done: Micros): readonly Effect[] {
-  if (done === at) return effects;
+/** Returns the effects that happen now, at time `at`. Messages are deferred until the work ends at `doneAt`. */
+function leaveAt(state: MachineState, effects: readonly Effect[], at: Micros, doneAt: Micros): readonly Effect[] {
+  if (doneAt === at) return effects;
   const sends = effects.filter((effect) => effect.kind === "send");
-  if (sends.length > 0) defer(state, { at: done, effects: sends, endsSync: false });
+  if (sends.length > 0) defer(state, { at: doneAt, effects: sends, endsSync: false });
   return effects.filter((effect) => effect.kind !== "send");
 }
 

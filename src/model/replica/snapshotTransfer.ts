@@ -26,21 +26,21 @@ export function usesPipelinedSnapshots({ copying, replicaCount }: ClusterConfig,
 }
 
 /** Starts to send a follower a snapshot. */
-export function offerSnapshot(context: StepContext, peer: FollowerProgress, snapshot: Snapshot): void {
-  peer.state = "snapshot";
-  peer.transfer = { snapshot, received: 0, sent: 0, sentAt: context.at, window: CHUNKS_AT_ONCE.first };
-  peer.isCatchingUp = usesPipelinedSnapshots(context.state.config, peer.id);
+export function offerSnapshot(context: StepContext, follower: FollowerProgress, snapshot: Snapshot): void {
+  follower.state = "snapshot";
+  follower.transfer = { snapshot, received: 0, sent: 0, sentAt: context.at, window: CHUNKS_AT_ONCE.first };
+  follower.isCatchingUp = usesPipelinedSnapshots(context.state.config, follower.id);
   const { lastIncludedIndex, items } = snapshot;
-  report(context, { kind: "snapshotOffered", to: peer.id, lastIncludedIndex, items: items.length });
-  if (peer.isCatchingUp && items.length > 0) fillWindow(context, peer);
-  else sendHeartbeatChunk(context, peer);
+  report(context, { kind: "snapshotOffered", to: follower.id, lastIncludedIndex, items: items.length });
+  if (follower.isCatchingUp && items.length > 0) fillWindow(context, follower);
+  else sendHeartbeatChunk(context, follower);
 }
 
-function sendChunk(context: StepContext, peer: FollowerProgress, offset: number, count: number): void {
+function sendChunk(context: StepContext, follower: FollowerProgress, offset: number, count: number): void {
   const { state } = context;
-  const { snapshot } = present(peer.transfer, "a snapshot under way");
+  const { snapshot } = present(follower.transfer, "a snapshot under way");
   const { lastIncludedIndex, lastIncludedTerm, items, requests, configuration } = snapshot;
-  send(context, peer.id, {
+  send(context, follower.id, {
     kind: "installSnapshot",
     term: state.currentTerm,
     lastIncludedIndex,
@@ -55,40 +55,44 @@ function sendChunk(context: StepContext, peer: FollowerProgress, offset: number,
 }
 
 /** Sends the heartbeat for a follower that gets a snapshot: a chunk without items, or in legacy runs the open one. */
-export function sendHeartbeatChunk(context: StepContext, peer: FollowerProgress): void {
-  const { received, sent } = present(peer.transfer, "a snapshot under way");
-  if (peer.isCatchingUp) sendChunk(context, peer, sent, 0);
-  else sendChunk(context, peer, received, ITEMS_PER_CHUNK);
+export function sendHeartbeatChunk(context: StepContext, follower: FollowerProgress): void {
+  const { received, sent } = present(follower.transfer, "a snapshot under way");
+  if (follower.isCatchingUp) sendChunk(context, follower, sent, 0);
+  else sendChunk(context, follower, received, ITEMS_PER_CHUNK);
 }
 
-function fillWindow(context: StepContext, peer: FollowerProgress): void {
-  const transfer = present(peer.transfer, "a snapshot under way");
+function fillWindow(context: StepContext, follower: FollowerProgress): void {
+  const transfer = present(follower.transfer, "a snapshot under way");
   const total = transfer.snapshot.items.length;
   while (transfer.sent < Math.min(total, transfer.received + transfer.window * SMALL_CHUNK)) {
-    sendChunk(context, peer, transfer.sent, SMALL_CHUNK);
+    sendChunk(context, follower, transfer.sent, SMALL_CHUNK);
     transfer.sent = Math.min(total, transfer.sent + SMALL_CHUNK);
     transfer.sentAt = context.at;
   }
 }
 
 /** Continues with a snapshot after the follower has said how much of it has arrived. */
-export function sendMoreChunks(context: StepContext, peer: FollowerProgress, { received, round }: SnapshotReply): void {
-  const transfer = present(peer.transfer, "a snapshot under way");
+export function sendMoreChunks(
+  context: StepContext,
+  follower: FollowerProgress,
+  { received, round }: SnapshotReply,
+): void {
+  const transfer = present(follower.transfer, "a snapshot under way");
   if (received === transfer.snapshot.items.length) {
     // The follower has received everything, but its disk is still writing it.
     transfer.received = received;
-  } else if (!peer.isCatchingUp) {
+  } else if (!follower.isCatchingUp) {
     // Zero means that the follower lost its memory and begins again.
     if (received <= transfer.received && received !== 0) return;
     transfer.received = received;
-    sendHeartbeatChunk(context, peer);
+    sendHeartbeatChunk(context, follower);
   } else if (round > transfer.sentAt && received < transfer.sent) {
     Object.assign(transfer, { received, sent: received, window: CHUNKS_AT_ONCE.first });
-    fillWindow(context, peer);
+    fillWindow(context, follower);
   } else if (received > transfer.received) {
     transfer.received = received;
     transfer.sent = Math.max(transfer.sent, received);
     transfer.window = Math.min(transfer.window + 1, CHUNKS_AT_ONCE.most);
-    fillWindow(context, peer);
+    fillWindow(context, follower);
   }
 }

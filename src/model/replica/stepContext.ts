@@ -23,8 +23,8 @@ export interface StepContext {
 /** Adds a message from this replica to the effects of the step. */
 export function send(context: StepContext, to: Address, message: Message): void {
   const { state, effects } = context;
-  const named = state.configurations.length === 0 ? message : naming(state, message);
-  effects.push({ kind: "send", to, message: withDownReplicas(state, named) });
+  const outgoing = state.configurations.length === 0 ? message : withMembership(state, message);
+  effects.push({ kind: "send", to, message: withDownReplicas(state, outgoing) });
 }
 
 /** A slow or paused leader learns of a new mode late, so only the leader knows in which mode it acknowledges a write. */
@@ -32,7 +32,7 @@ export function sendAcknowledgement({ state, effects }: StepContext, to: Address
   effects.push({
     kind: "send",
     to,
-    message: withDownReplicas(state, naming(state, message)),
+    message: withDownReplicas(state, withMembership(state, message)),
     acknowledgedIn: state.config.mode,
   });
 }
@@ -46,7 +46,7 @@ function withDownReplicas({ controller }: ReplicaState, message: Message): Messa
  * Attaches the last committed membership to client replies, so that clients discover membership changes. Other messages
  * are returned unchanged.
  */
-function naming(state: ReplicaState, message: Message): Message {
+function withMembership(state: ReplicaState, message: Message): Message {
   if (message.kind !== "clientReply" && message.kind !== "leaderName") return message;
   const configuration = lastCommitted(state);
   return configuration === undefined ? message : withFields(message, { configuration });

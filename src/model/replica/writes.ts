@@ -47,9 +47,9 @@ export function handleWrite(context: StepContext, client: Address, request: Writ
     send(context, client, { kind: "clientReply", requestId, answer: { kind: "notLeader", leader } });
     return;
   }
-  const known = state.requests.get(requestId);
-  if (known !== undefined) {
-    rejoin(context, client, requestId, known);
+  const existingVersion = state.requests.get(requestId);
+  if (existingVersion !== undefined) {
+    rejoin(context, client, requestId, existingVersion);
     return;
   }
   if (lacksFollowers(state, at)) {

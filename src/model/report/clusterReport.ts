@@ -47,19 +47,23 @@ const GUARANTEES_CHECKED_BY_READS: ReadonlySet<VerdictName> = new Set([
   "Linearizability",
 ]);
 
-function verdictReport(state: ClusterState, verdict: Verdict, reads: number, canServe: boolean): VerdictReport {
+function verdictReport(state: ClusterState, verdict: Verdict, readCount: number, canServe: boolean): VerdictReport {
   const { promised, withdrawnBy, brokenPromise, count, at, message } = verdict;
   const firstAt = at === undefined ? null : toSeconds(at);
-  const told = { promised, holds: count === 0, brokenPromise, count, at: firstAt, message, withdrawnBy };
-  const untested = told.holds ? explainUntested(state, verdict.name, canServe) : undefined;
-  return { ...told, ...(GUARANTEES_CHECKED_BY_READS.has(verdict.name) && { reads }), ...(untested && { untested }) };
+  const summary = { promised, holds: count === 0, brokenPromise, count, at: firstAt, message, withdrawnBy };
+  const untestedReason = summary.holds ? explainUntested(state, verdict.name, canServe) : undefined;
+  return {
+    ...summary,
+    ...(GUARANTEES_CHECKED_BY_READS.has(verdict.name) && { reads: readCount }),
+    ...(untestedReason && { untested: untestedReason }),
+  };
 }
 
 function replicaReport(
   state: ClusterState,
   leader: Member | undefined,
   member: Member,
-  own: OwnWriteCounter,
+  ownWrites: OwnWriteCounter,
 ): ReplicaReport {
   const { status } = member;
   return {
@@ -73,7 +77,7 @@ function replicaReport(
     digest: hashText(status.digest),
     lagSeconds: toSeconds(lagOf(state, leader, member).lag),
     queueDepth: queueDepthOf(leader, member),
-    ownWritesFound: own.foundAt(member.id),
+    ownWritesFound: ownWrites.foundAt(member.id),
   };
 }
 
@@ -81,17 +85,19 @@ function membersReport(state: ClusterState): Pick<Report, "members"> {
   if (state.group === undefined) return {};
   const members = committedMembers(state);
   const { haveJoined, orders } = state.group;
-  const left = state.group.left.filter((id) => haveJoined.includes(id));
+  const departedIds = state.group.left.filter((id) => haveJoined.includes(id));
   const [voters, learners] = [votersOf(members).map(nameOf), members.learners.map(nameOf)];
-  return { members: { voters, learners, left: left.map(nameOf), openOrders: groupRequestsByAction(orders).length } };
+  return {
+    members: { voters, learners, left: departedIds.map(nameOf), openOrders: groupRequestsByAction(orders).length },
+  };
 }
 
 function controllerReport({ controller, config }: ClusterState, meter: AssignmentMeter): Pick<Report, "controller"> {
   if (controller === undefined) return {};
   const { term, leader, inSync } = controller.assignment;
   const { group } = controller.placement ?? {};
-  const nameMember = (one: Address): string =>
-    config.cluster.shard !== undefined && isReplica(one) ? machineName(one) : nameOf(one);
+  const nameMember = (address: Address): string =>
+    config.cluster.shard !== undefined && isReplica(address) ? machineName(address) : nameOf(address);
   const members = group && {
     total: group.members.length,
     running: group.members.filter(({ status }) => status === "up").length,

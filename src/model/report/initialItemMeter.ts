@@ -42,5 +42,6 @@ function measureShard({ state }: Run["clusters"][number]): () => InitialItems {
 /** Begins to measure a run that has had no event yet. Returns a function that reports on the run so far. */
 export function measureInitialItems(run: Run): () => InitialItems {
   const shards = run.clusters.map(measureShard);
-  return () => shards.map((read) => read()).reduce((a, b) => ({ total: a.total + b.total, lost: a.lost + b.lost }));
+  return () =>
+    shards.map((readShard) => readShard()).reduce((a, b) => ({ total: a.total + b.total, lost: a.lost + b.lost }));
 }

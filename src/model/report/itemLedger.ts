@@ -29,9 +29,9 @@ class LedgerWrite implements WriteRecord {
   isLost = false;
   #name: string | undefined;
 
-  constructor(item: LedgerItem, deletes: boolean, sentAt: Micros) {
+  constructor(item: LedgerItem, isDelete: boolean, sentAt: Micros) {
     this.item = item;
-    this.deletes = deletes;
+    this.deletes = isDelete;
     this.sentAt = sentAt;
   }
 
@@ -76,9 +76,9 @@ export class ItemLedger {
   /** Brings `isLost` up to date. As in the count of lost writes, it includes the writes that will be rolled back. */
   markLostWrites(): void {
     const state = this.#state;
-    const survives = hasLeader(state.config.cluster) ? createSurvivalTest(state, monitorOf(state).truth) : () => true;
+    const canSurvive = hasLeader(state.config.cluster) ? createSurvivalTest(state, monitorOf(state).truth) : () => true;
     for (const write of this.#requests.values())
-      write.isLost = write.isGone || (write.stored !== undefined && !survives(write.stored));
+      write.isLost = write.isGone || (write.stored !== undefined && !canSurvive(write.stored));
   }
 
   #getWrite(requestId: RequestId): LedgerWrite {

@@ -35,7 +35,7 @@ interface Reported {
 function measureCluster(
   run: LocalCluster,
   title: string,
-  others: readonly Observer[],
+  extraObservers: readonly Observer[],
 ): Reporter<Omit<MeasuredShard, "exposure">> {
   const { state } = run;
   monitorOf(state).endWaiting();
@@ -49,22 +49,22 @@ function measureCluster(
     ownWrites: new OwnWriteCounter(),
     assignments: createAssignmentMeter(state),
   };
-  state.observer = combineObservers([...Object.values(meters).map(({ observer }) => observer), ...others]);
+  state.observer = combineObservers([...Object.values(meters).map(({ observer }) => observer), ...extraObservers]);
   return (wallSeconds) => ({ ...meters, report: buildClusterReport(state, { ...meters, title, wallSeconds }) });
 }
 
 function measureShardedCluster(
   { sharded, clusters }: ShardedRun,
   title: string,
-  others: readonly Observer[],
+  extraObservers: readonly Observer[],
 ): Reporter<Reported> {
   const counts = new ShardedCounts();
   const exposures: ShardRiskRecorder[] = [];
   const reporters = clusters.map((cluster, shard): Reporter<MeasuredShard> => {
-    const own = others.flatMap((other) => other.ofShard?.(shard) ?? []);
+    const shardObservers = extraObservers.flatMap((observer) => observer.ofShard?.(shard) ?? []);
     const exposure = new ShardRiskRecorder(cluster.state);
     exposures.push(exposure);
-    const observers = [exposure.observer, counts.observeVoters(shard), ...own];
+    const observers = [exposure.observer, counts.observeVoters(shard), ...shardObservers];
     const reportNow = measureCluster(cluster, `${title}, shard ${shardName(shard)}`, observers);
     return (wallSeconds) => ({ ...reportNow(wallSeconds), exposure });
   });
@@ -73,15 +73,15 @@ function measureShardedCluster(
   };
   sharded.onAnswer = (answer) => {
     counts.note(answer);
-    for (const other of others) other.merged?.(answer);
+    for (const observer of extraObservers) observer.merged?.(answer);
   };
-  sharded.onMove = (news) => {
-    counts.noteMove(news, sharded);
-    for (const other of others) other.moved?.(news);
+  sharded.onMove = (event) => {
+    counts.noteMove(event, sharded);
+    for (const observer of extraObservers) observer.moved?.(event);
   };
-  sharded.onRebuild = (news) => {
-    counts.noteRebuild(news);
-    for (const other of others) other.rebuilt?.(news);
+  sharded.onRebuild = (event) => {
+    counts.noteRebuild(event);
+    for (const observer of extraObservers) observer.rebuilt?.(event);
   };
   return (wallSeconds) => {
     sharded.settle();
@@ -91,7 +91,9 @@ function measureShardedCluster(
   };
 }
 
-/** Begins to measure a run that has had no event yet, with `others` as additional observers. */
-export function measureRun(run: Run, title: string, others: readonly Observer[] = []): Reporter<Reported> {
-  return run instanceof ShardedRun ? measureShardedCluster(run, title, others) : measureCluster(run, title, others);
+/** Begins to measure a run that has had no event yet, with `extraObservers` as additional observers. */
+export function measureRun(run: Run, title: string, extraObservers: readonly Observer[] = []): Reporter<Reported> {
+  return run instanceof ShardedRun
+    ? measureShardedCluster(run, title, extraObservers)
+    : measureCluster(run, title, extraObservers);
 }

@@ -12,7 +12,7 @@ function itemsInAnswer(answer: StoreAnswer): readonly { readonly id: string; rea
 export class OwnWriteCounter {
   /** The last acknowledged version, by client and item. */
   readonly #acknowledged = new Map<string, Version>();
-  readonly #found = new Map<ReplicaId, number>();
+  readonly #foundCounts = new Map<ReplicaId, number>();
 
   readonly observer: Observer = {
     client: (client, { input, effects }) => {
@@ -23,19 +23,19 @@ export class OwnWriteCounter {
         if (event.kind === "writeAcknowledged")
           this.#acknowledged.set(`${client} ${event.operation.id}`, event.version);
         if (event.kind !== "answered" || reply?.kind !== "answered" || !this.#hasOwn(client, reply.answer)) continue;
-        this.#found.set(reply.answeredBy, this.foundAt(reply.answeredBy) + 1);
+        this.#foundCounts.set(reply.answeredBy, this.foundAt(reply.answeredBy) + 1);
       }
     },
   };
 
   foundAt(replica: ReplicaId): number {
-    return this.#found.get(replica) ?? 0;
+    return this.#foundCounts.get(replica) ?? 0;
   }
 
   #hasOwn(client: ClientId, answer: StoreAnswer): boolean {
     return itemsInAnswer(answer).some(({ id, version }) => {
-      const own = this.#acknowledged.get(`${client} ${id}`);
-      return own !== undefined && compareVersions(own, version) === 0;
+      const acknowledgedVersion = this.#acknowledged.get(`${client} ${id}`);
+      return acknowledgedVersion !== undefined && compareVersions(acknowledgedVersion, version) === 0;
     });
   }
 }

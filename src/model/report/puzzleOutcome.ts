@@ -31,18 +31,22 @@ export function evaluatePuzzle(
   const readAt = (at: Micros): GoalReading => {
     replay(inputs, dataset, at, run);
     const { report } = reportNow(0);
-    const unchecked = goal.map((requirement) => describeUncheckedRequirement(report, requirement)).find(Boolean);
-    return { at, unchecked, values: goal.map((requirement) => readRequirementValue(report, requirement)) };
+    const uncheckedReason = goal.map((requirement) => describeUncheckedRequirement(report, requirement)).find(Boolean);
+    return {
+      at,
+      unchecked: uncheckedReason,
+      values: goal.map((requirement) => readRequirementValue(report, requirement)),
+    };
   };
   const meetsGoal = (reading: GoalReading | undefined): boolean =>
-    goal.every((requirement, place) => meetsRequirement(requirement, reading?.values[place]));
+    goal.every((requirement, index) => meetsRequirement(requirement, reading?.values[index]));
   const readings = Array.from({ length: steps + 1 }, (_, step) =>
     readAt(after(from, micros(Math.round((between(from, until) * step) / steps)))),
   );
-  const foul = findRuleViolation(inputs, rules);
+  const ruleViolation = findRuleViolation(inputs, rules);
   const isReached = meetsGoal(readings.at(-1));
   const moves = movesIn(inputs).length;
   const mayBeLate = !isReached && moves > 0 && isOverloadPuzzle(rules);
   const lateBy = mayBeLate ? findLateRecovery(run, until, (at) => meetsGoal(readAt(at))) : undefined;
-  return { readings, moves, foul, isSolved: isReached && foul === undefined, lateBy };
+  return { readings, moves, foul: ruleViolation, isSolved: isReached && ruleViolation === undefined, lateBy };
 }

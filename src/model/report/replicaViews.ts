@@ -77,17 +77,17 @@ export class ReplicaViews {
    */
   findLeadingKnowledge(): MembershipKnowledge {
     const { members, config, group } = this.#state;
-    let best: Member | undefined;
+    let leader: Member | undefined;
     for (const member of members) {
-      if (member.alive && (best === undefined || this.#isAhead(member, best))) best = member;
+      if (member.alive && (leader === undefined || this.#isAhead(member, leader))) leader = member;
     }
-    if (best === undefined || group === undefined) {
+    if (leader === undefined || group === undefined) {
       return { config: config.cluster, configurations: [], commitIndex: 0, settled: undefined };
     }
-    const view = this.#viewOf(best);
-    view.configurations ??= configurationsOf(best.disk);
+    const view = this.#viewOf(leader);
+    view.configurations ??= configurationsOf(leader.disk);
     const { configurations, commitIndex } = view;
-    return { config: config.cluster, configurations, commitIndex, settled: best.disk.settled };
+    return { config: config.cluster, configurations, commitIndex, settled: leader.disk.settled };
   }
 
   #isAhead(a: Member, b: Member): boolean {
@@ -95,10 +95,10 @@ export class ReplicaViews {
   }
 
   #viewOf({ id, incarnation }: Member): ReplicaView {
-    const known = this.#views[slotOf(id)];
-    if (known?.incarnation === incarnation) return known;
-    const restarted = { incarnation, isLeader: false, commitIndex: 0, configurations: undefined };
-    this.#views[slotOf(id)] = restarted;
-    return restarted;
+    const cached = this.#views[slotOf(id)];
+    if (cached?.incarnation === incarnation) return cached;
+    const initialView = { incarnation, isLeader: false, commitIndex: 0, configurations: undefined };
+    this.#views[slotOf(id)] = initialView;
+    return initialView;
   }
 }

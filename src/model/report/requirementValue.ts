@@ -6,12 +6,12 @@ import type { Report } from "../protocol/report.ts";
 /** The figure at a path such as `replicas.A.r1.lagSeconds`, where names may have dots; a list counts by its length. */
 function metricAt(report: Report, path: string): number | undefined {
   let value: unknown = report;
-  for (let rest = path; rest !== ""; ) {
+  for (let remainingPath = path; remainingPath !== ""; ) {
     if (typeof value !== "object" || value === null) return undefined;
-    const key = Object.keys(value).find((name) => `${rest}.`.startsWith(`${name}.`));
+    const key = Object.keys(value).find((name) => `${remainingPath}.`.startsWith(`${name}.`));
     if (key === undefined) return undefined;
     value = Reflect.get(value, key);
-    rest = rest.slice(key.length + 1);
+    remainingPath = remainingPath.slice(key.length + 1);
   }
   if (Array.isArray(value)) return value.length;
   return typeof value === "number" ? value : undefined;
@@ -29,10 +29,11 @@ export function describeUncheckedRequirement(report: Report, requirement: Requir
   const [, shard, name] = VIOLATION_COUNT.exec(path) ?? [];
   if (name === undefined) return undefined;
   const verdict = (shard === undefined ? report : report.shards?.[shard])?.verdicts[name];
-  const required = `${name} is required${shard === undefined ? "" : ` in shard ${shard}`}`;
-  if (verdict === undefined) return `${required}, but does not apply to this kind of cluster. Remove the requirement.`;
+  const requirementText = `${name} is required${shard === undefined ? "" : ` in shard ${shard}`}`;
+  if (verdict === undefined)
+    return `${requirementText}, but does not apply to this kind of cluster. Remove the requirement.`;
   const { untested } = verdict;
-  return untested && `${required} but could not be checked, because ${untested.reason}. ${untested.advice}`;
+  return untested && `${requirementText} but could not be checked, because ${untested.reason}. ${untested.advice}`;
 }
 
 /** A metric's value or a guarantee's violation count; undefined if the run did not measure or check it. */

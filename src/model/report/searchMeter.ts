@@ -70,22 +70,26 @@ type ShardProbes = Probe<SimulatedProbe>["shards"];
 
 /** An omission counts against the machines that still answer the client, where a real cluster's probes would see it. */
 function withOmissions(shards: ShardProbes, { sharded: { state } }: ShardedRun): ShardProbes {
-  const omitting = listOmittingClients(state).map((clients) => clients.map(nameOf));
-  if (omitting.every(({ length }) => length === 0)) return shards;
+  const omittingClients = listOmittingClients(state).map((clients) => clients.map(nameOf));
+  if (omittingClients.every(({ length }) => length === 0)) return shards;
   const clients = clientIds(state.config.workload.clients).map(nameOf);
-  const answering = shards.map(({ replicas }) => replicas.filter((one) => one.state === "answered"));
+  const answeringProbes = shards.map(({ replicas }) => replicas.filter((probe) => probe.state === "answered"));
   // A search that fails in another shard gives no wrong answer.
-  const served = clients.filter((client) =>
-    answering.every(
+  const servedClients = clients.filter((client) =>
+    answeringProbes.every(
       (replicas, shard) =>
-        omitting[shard]?.includes(client) || replicas.some((one) => !one.cutOffFrom.includes(client)),
+        omittingClients[shard]?.includes(client) || replicas.some((probe) => !probe.cutOffFrom.includes(client)),
     ),
   );
-  const machines = [...new Map(answering.flat().map((one) => [one.member, one])).values()];
+  const machines = [...new Map(answeringProbes.flat().map((probe) => [probe.member, probe])).values()];
   return shards.map((probe, shard) => {
     const omittedBy = machines.flatMap(({ member, cutOffFrom }) => {
-      const misled = served.filter((client) => omitting[shard]?.includes(client) && !cutOffFrom.includes(client));
-      return misled.length === 0 ? [] : { member, cutOffFrom: clients.filter((client) => !misled.includes(client)) };
+      const misledClients = servedClients.filter(
+        (client) => omittingClients[shard]?.includes(client) && !cutOffFrom.includes(client),
+      );
+      return misledClients.length === 0
+        ? []
+        : { member, cutOffFrom: clients.filter((client) => !misledClients.includes(client)) };
     });
     return omittedBy.length === 0 ? probe : { ...probe, omittedBy };
   });
@@ -95,19 +99,22 @@ function withOmissions(shards: ShardProbes, { sharded: { state } }: ShardedRun):
 function withoutStrandedAnswers(shards: ShardProbes, { sharded: { state } }: ShardedRun): ShardProbes {
   if (state.config.shards.partialAnswers || state.config.shards.nprobe !== undefined) return shards;
   if (shards.every(({ replicas }) => replicas.every(({ cutOffFrom }) => cutOffFrom.length === 0))) return shards;
-  const omitting = listOmittingClients(state);
-  const served = clientIds(state.config.workload.clients).filter((client) =>
+  const omittingClients = listOmittingClients(state);
+  const servedClients = clientIds(state.config.workload.clients).filter((client) =>
     shards.every(
       ({ replicas }, shard) =>
-        omitting[shard]?.includes(client) || replicas.some((one) => !one.cutOffFrom.includes(nameOf(client))),
+        omittingClients[shard]?.includes(client) ||
+        replicas.some((probe) => !probe.cutOffFrom.includes(nameOf(client))),
     ),
   );
-  if (served.length === state.config.workload.clients) return shards;
-  const isStranded = (one: SimulatedProbe): boolean =>
-    one.state === "answered" && served.every((client) => one.cutOffFrom.includes(nameOf(client)));
+  if (servedClients.length === state.config.workload.clients) return shards;
+  const isStranded = (probe: SimulatedProbe): boolean =>
+    probe.state === "answered" && servedClients.every((client) => probe.cutOffFrom.includes(nameOf(client)));
   return shards.map((probe) => ({
     ...probe,
-    replicas: probe.replicas.map((one) => (isStranded(one) ? { ...one, state: "notAnswering", versions: [] } : one)),
+    replicas: probe.replicas.map((candidate) =>
+      isStranded(candidate) ? { ...candidate, state: "notAnswering", versions: [] } : candidate,
+    ),
   }));
 }
 
@@ -137,7 +144,7 @@ export class SearchMeter {
       run instanceof ShardedRun
         ? machineName(present(machinesOfShard(run.sharded.state.table, shard)[slotOf(id)], "a replica's machine"))
         : nameOf(id);
-    const shards = this.#probers.map((one, shard) => one.probe(run.at, (id) => nameMember(shard, id)));
+    const shards = this.#probers.map((prober, shard) => prober.probe(run.at, (id) => nameMember(shard, id)));
     return {
       at: run.at,
       shards: run instanceof ShardedRun ? withOmissions(withoutStrandedAnswers(shards, run), run) : shards,
@@ -160,7 +167,8 @@ export class SearchMeter {
     return this.#run.clusters.some(({ state, replicas }) => {
       const { antiEntropy, hintedHandoff } = leaderlessConfigOf(state.config.cluster);
       return [...replicas.values()].some(
-        (one) => one.role !== "peer" || antiEntropy || (hintedHandoff && one.hints.length + one.unconfirmed.size > 0),
+        (probe) =>
+          probe.role !== "peer" || antiEntropy || (hintedHandoff && probe.hints.length + probe.unconfirmed.size > 0),
       );
     });
   }

@@ -20,7 +20,7 @@ export interface SimulatedProbe extends ReplicaProbe {
   readonly leadership: "awaitsLeader" | "formerLeader" | undefined;
 }
 
-const NONE: readonly never[] = [];
+const EMPTY_LIST: readonly never[] = [];
 
 function isSameVersion(a: Version | undefined, b: Version | undefined): boolean {
   return a === b || (a !== undefined && b !== undefined && compareVersions(a, b) === 0);
@@ -51,19 +51,26 @@ export class ShardProber {
     const { state, replicas } = this.#cluster;
     const running = listRunningReplicas(state);
     const getReplica = (id: ReplicaId): AnyReplica => present(replicas.get(id), "a running replica");
-    const asked = remainingReplicas(state).map(({ id, alive }) => {
-      const reached = running.includes(id) ? filterReachable(state, id, running).map(getReplica) : undefined;
-      return { id, alive, reached, answer: reached && probeAnswer(getReplica(id), reached, at) };
+    const probedReplicas = remainingReplicas(state).map(({ id, alive }) => {
+      const reachableReplicas = running.includes(id) ? filterReachable(state, id, running).map(getReplica) : undefined;
+      return {
+        id,
+        alive,
+        reached: reachableReplicas,
+        answer: reachableReplicas && probeAnswer(getReplica(id), reachableReplicas, at),
+      };
     });
-    const items = this.#listSuspects(asked.map(({ answer }) => answer).filter((answer) => answer !== undefined));
+    const items = this.#listSuspects(
+      probedReplicas.map(({ answer }) => answer).filter((answer) => answer !== undefined),
+    );
     const probe: ShardProbe<SimulatedProbe> = {
-      items: items.length === 0 ? NONE : items.map(({ position }) => position),
-      replicas: asked.map(({ id, alive, reached, answer }) => ({
+      items: items.length === 0 ? EMPTY_LIST : items.map(({ position }) => position),
+      replicas: probedReplicas.map(({ id, alive, reached, answer }) => ({
         replica: nameOf(id),
         member: nameMember(id),
         state: answer ? "answered" : reached ? "notAnswering" : alive ? "frozen" : "down",
-        cutOffFrom: this.#listCutOffClients(id),
-        versions: answer && items.length > 0 ? listVersions(answer, items) : NONE,
+        cutOffFrom: this.#listDisconnectedClients(id),
+        versions: answer && items.length > 0 ? listVersions(answer, items) : EMPTY_LIST,
         leadership: reached && this.#findLeadership(getReplica(id), reached),
       })),
     };
@@ -72,15 +79,16 @@ export class ShardProber {
     return this.#latest;
   }
 
-  #listCutOffClients(replica: ReplicaId): readonly string[] {
+  #listDisconnectedClients(replica: ReplicaId): readonly string[] {
     const { clients, network } = this.#cluster.state;
-    const cutOff = clients.filter(({ id }) => isDisconnected(network, id, replica));
-    return cutOff.length === 0 ? NONE : cutOff.map(({ id }) => nameOf(id));
+    const disconnectedClients = clients.filter(({ id }) => isDisconnected(network, id, replica));
+    return disconnectedClients.length === 0 ? EMPTY_LIST : disconnectedClients.map(({ id }) => nameOf(id));
   }
 
-  #findLeadership(replica: AnyReplica, reached: readonly AnyReplica[]): SimulatedProbe["leadership"] {
+  #findLeadership(replica: AnyReplica, reachableReplicas: readonly AnyReplica[]): SimulatedProbe["leadership"] {
     if (replica.role === "peer") return undefined;
-    if (replica.role !== "leader") return reached.some(({ role }) => role === "leader") ? undefined : "awaitsLeader";
+    if (replica.role !== "leader")
+      return reachableReplicas.some(({ role }) => role === "leader") ? undefined : "awaitsLeader";
     const { members } = this.#cluster.state;
     const isReplaced = members.some(
       ({ status }) => status.role === "leader" && status.currentTerm > replica.currentTerm,

@@ -48,7 +48,7 @@ export class ShardedCounts {
   /** For each shard, when each replica's vote was first committed. Healing only notices that at its next check. */
   readonly #votingSince: Map<ReplicaId, Micros>[] = [];
   #recallSum = 0;
-  #judged = 0;
+  #judgedCount = 0;
   #leastRecall = 1;
   #readSum = 0;
   stale = 0;
@@ -70,18 +70,18 @@ export class ShardedCounts {
       this.stale += 1;
     for (const { why } of missing) this.lacked[why] += 1;
     if (recall === undefined) return;
-    this.#judged += 1;
+    this.#judgedCount += 1;
     this.#recallSum += recall;
     this.#leastRecall = Math.min(this.#leastRecall, recall);
   }
 
   observeVoters(shard: number): Observer {
-    const since = new Map<ReplicaId, Micros>();
-    this.#votingSince[shard] = since;
+    const sinceByMachine = new Map<ReplicaId, Micros>();
+    this.#votingSince[shard] = sinceByMachine;
     return {
       fact: ({ fact, at }) => {
         if (fact.kind !== "membersCommitted") return;
-        for (const id of fact.configuration.members.voters) if (!since.has(id)) since.set(id, at);
+        for (const id of fact.configuration.members.voters) if (!sinceByMachine.has(id)) sinceByMachine.set(id, at);
       },
     };
   }
@@ -106,18 +106,18 @@ export class ShardedCounts {
    */
   get read(): number | null {
     const { whole, partial } = this.answers;
-    const answered = whole + partial;
-    return answered === 0 ? null : this.#readSum / answered;
+    const answeredCount = whole + partial;
+    return answeredCount === 0 ? null : this.#readSum / answeredCount;
   }
 
   get recall(): Recall {
-    if (this.#judged === 0) return { mean: null, least: null };
-    return { mean: this.#recallSum / this.#judged, least: this.#leastRecall };
+    if (this.#judgedCount === 0) return { mean: null, least: null };
+    return { mean: this.#recallSum / this.#judgedCount, least: this.#leastRecall };
   }
 }
 
-function sum(shards: readonly MeasuredShard[], of: (shard: MeasuredShard) => number): number {
-  return shards.reduce((total, shard) => total + of(shard), 0);
+function sum(shards: readonly MeasuredShard[], select: (shard: MeasuredShard) => number): number {
+  return shards.reduce((total, shard) => total + select(shard), 0);
 }
 
 function verdictsOfAll(reports: readonly Report[]): Report["verdicts"] {
@@ -127,30 +127,39 @@ function verdictsOfAll(reports: readonly Report[]): Report["verdicts"] {
       const ofShards = reports.flatMap(({ verdicts }) => verdicts[name] ?? []);
       const worst = worstVerdict(ofShards.map(({ untested: _, ...verdict }) => verdict));
       if (worst === undefined) return [];
-      const reads = ofShards.reduce((total, one) => total + (one.reads ?? 0), 0);
-      const untested = worst.holds ? mergeUntested(ofShards, (shard) => `shard ${shardName(shard)}`) : undefined;
-      return [[name, { ...worst, ...(worst.reads !== undefined && { reads }), ...(untested && { untested }) }]];
+      const readCount = ofShards.reduce((total, verdict) => total + (verdict.reads ?? 0), 0);
+      const untestedReason = worst.holds ? mergeUntested(ofShards, (shard) => `shard ${shardName(shard)}`) : undefined;
+      return [
+        [
+          name,
+          {
+            ...worst,
+            ...(worst.reads !== undefined && { reads: readCount }),
+            ...(untestedReason && { untested: untestedReason }),
+          },
+        ],
+      ];
     }),
   );
 }
 
 function mergeRecalls(recalls: readonly Recall[]): Recall {
-  const means = recalls.flatMap(({ mean }) => mean ?? []);
-  if (means.length === 0) return { mean: null, least: null };
-  const mean = means.reduce((total, one) => total + one, 0) / means.length;
+  const meanRecalls = recalls.flatMap(({ mean }) => mean ?? []);
+  if (meanRecalls.length === 0) return { mean: null, least: null };
+  const mean = meanRecalls.reduce((total, recall) => total + recall, 0) / meanRecalls.length;
   return { mean, least: Math.min(...recalls.flatMap(({ least }) => least ?? [])) };
 }
 
 function mergeControllers(reports: readonly Report[]): Pick<Report, "controller"> {
-  const all = reports.flatMap(({ controller }) => controller ?? []);
-  const [first] = all;
+  const controllerReports = reports.flatMap(({ controller }) => controller ?? []);
+  const [first] = controllerReports;
   if (first === undefined) return {};
   return {
     controller: {
       status: first.status,
       ...(first.members && { members: first.members }),
-      uncleanElections: all.reduce((total, { uncleanElections }) => total + uncleanElections, 0),
-      oneInSyncSeconds: Math.max(...all.map(({ oneInSyncSeconds }) => oneInSyncSeconds)),
+      uncleanElections: controllerReports.reduce((total, { uncleanElections }) => total + uncleanElections, 0),
+      oneInSyncSeconds: Math.max(...controllerReports.map(({ oneInSyncSeconds }) => oneInSyncSeconds)),
     },
   };
 }
@@ -176,7 +185,7 @@ export function buildShardedReport(
 ): Report {
   const { config, now } = sharded.state;
   const reports = shards.map(({ report }) => report);
-  const total = (of: (report: Report) => number) => sum(shards, ({ report }) => of(report));
+  const total = (select: (report: Report) => number) => sum(shards, ({ report }) => select(report));
   const clients = buildClientsReport(collectRequestStreams(sharded), now);
   const searches = clients.searches.succeeded;
   const { mean: recall, least: leastRecall } = counts.recall;
@@ -253,11 +262,11 @@ export function buildShardedReport(
 /** Merges a record from each shard's report, prefixing each name with its shard: `A.r1`. */
 function mergeByShard<Value>(
   reports: readonly Report[],
-  of: (report: Report) => Readonly<Record<string, Value>>,
+  select: (report: Report) => Readonly<Record<string, Value>>,
 ): Readonly<Record<string, Value>> {
   return Object.fromEntries(
     reports.flatMap((report, shard) =>
-      Object.entries(of(report)).map(([name, value]) => [`${shardName(shard)}.${name}`, value] as const),
+      Object.entries(select(report)).map(([name, value]) => [`${shardName(shard)}.${name}`, value] as const),
     ),
   );
 }
@@ -265,16 +274,16 @@ function mergeByShard<Value>(
 function machinesOf({ clusters, state: { now, table, machines } }: ShardedCluster): NonNullable<Report["machines"]> {
   return Object.fromEntries(
     machines.map(({ id: machine, isUp, processor }) => {
-      const members = clusters.flatMap(({ members: all }, shard) => {
-        const member = all[machinesOfShard(table, shard).indexOf(machine)];
+      const members = clusters.flatMap(({ members: shardMembers }, shard) => {
+        const member = shardMembers[machinesOfShard(table, shard).indexOf(machine)];
         return member === undefined ? [] : [{ member, name: `${shardName(shard)}.${nameOf(member.id)}` }];
       });
-      const leads = members.filter(({ member }) => member.alive && member.status.role === "leader");
+      const leaders = members.filter(({ member }) => member.alive && member.status.role === "leader");
       const report = {
         alive: isUp,
         ...summarizeLoad(loadTotalsAt(processor, now, isUp)),
         copies: members.map(({ name }) => name),
-        leads: leads.map(({ name }) => name),
+        leads: leaders.map(({ name }) => name),
       };
       return [machineName(machine), report];
     }),

@@ -8,10 +8,10 @@ import type { Observer } from "../observers/combineObservers.ts";
 export class SplitBrainTimer {
   readonly #state: ClusterState;
   /** The incarnation in which each replica leads. After a restart it has another one, and leads no more. */
-  readonly #leading = new Map<ReplicaId, number>();
-  #ended = ZERO;
+  readonly #leaderIncarnations = new Map<ReplicaId, number>();
+  #completedDuration = ZERO;
   /** The time since which there are two leaders; undefined while there are fewer. */
-  #since: Micros | undefined;
+  #splitSince: Micros | undefined;
   /**
    * The time of an event that may have changed the leaders. It is evaluated at the next event, once it has taken
    * effect.
@@ -21,7 +21,7 @@ export class SplitBrainTimer {
   constructor(state: ClusterState) {
     this.#state = state;
     for (const { id, status, incarnation } of state.members) {
-      if (status.role === "leader") this.#leading.set(id, incarnation);
+      if (status.role === "leader") this.#leaderIncarnations.set(id, incarnation);
     }
   }
 
@@ -35,8 +35,8 @@ export class SplitBrainTimer {
       this.#changedAt = event.at;
       if (event.source !== "replica") return;
       const { id, incarnation } = memberOf(this.#state, event.replicaId);
-      if (kind === "becameLeader") this.#leading.set(id, incarnation);
-      else this.#leading.delete(id);
+      if (kind === "becameLeader") this.#leaderIncarnations.set(id, incarnation);
+      else this.#leaderIncarnations.delete(id);
     },
   };
 
@@ -46,15 +46,17 @@ export class SplitBrainTimer {
   }
 
   #timeUntil(at: Micros): Micros {
-    return after(this.#ended, between(this.#since ?? at, at));
+    return after(this.#completedDuration, between(this.#splitSince ?? at, at));
   }
 
   #update(): void {
     const at = this.#changedAt;
     if (at === undefined) return;
     this.#changedAt = undefined;
-    this.#ended = this.#timeUntil(at);
-    const leaders = this.#state.members.filter((one) => one.alive && this.#leading.get(one.id) === one.incarnation);
-    this.#since = leaders.length > 1 ? at : undefined;
+    this.#completedDuration = this.#timeUntil(at);
+    const leaders = this.#state.members.filter(
+      (member) => member.alive && this.#leaderIncarnations.get(member.id) === member.incarnation,
+    );
+    this.#splitSince = leaders.length > 1 ? at : undefined;
   }
 }

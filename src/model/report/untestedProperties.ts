@@ -39,12 +39,12 @@ const needsRead: GapFinder = ({ coverage }) =>
     ? undefined
     : { kind: "noCase", reason: "no item was read", advice: "Set workload.readsPerSecond, and let reads succeed." };
 
-const findDoomedWrites: GapFinder = (_verdicts, _name, state) =>
+const findPendingWriteLosses: GapFinder = (_verdicts, _name, state) =>
   computeLosses(state, monitorOf(state)).count === 0
     ? undefined
     : { kind: "undecided", reason: "lost writes have yet to be rolled back", advice: RUN_ON };
 
-const findDoomedReads: GapFinder = ({ readVersions }, _name, state) =>
+const findPendingDirtyReads: GapFinder = ({ readVersions }, _name, state) =>
   readVersions.everyVersion(createSurvivalTest(state, monitorOf(state).truth))
     ? undefined
     : {
@@ -59,20 +59,20 @@ const findStall: GapFinder = ({ health }, _name, state, canServe) =>
     : undefined;
 
 const findDivergence: GapFinder = (_verdicts, _name, state) => {
-  const peers = present(monitorOf(state).peers, "a leaderless cluster");
-  if (describeDivergence(peers, withoutDepartedReplicas(state)) === undefined) return undefined;
+  const divergence = present(monitorOf(state).peers, "a leaderless cluster");
+  if (describeDivergence(divergence, withoutDepartedReplicas(state)) === undefined) return undefined;
   // The check runs once a second.
-  const quiet = Math.ceil(toSeconds(convergenceBound(state))) + 1;
+  const quietSeconds = Math.ceil(toSeconds(convergenceBound(state))) + 1;
   return {
     kind: "undecided",
     reason: "the replicas differ, but the run did not end with a quiet period",
-    advice: `Let the run end with more than ${quiet} s without writes, repairs, actions, faults or message loss.`,
+    advice: `Let the run end with more than ${quietSeconds} s without writes, repairs, actions, faults or message loss.`,
   };
 };
 
 const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   AcknowledgedWritesKept: [
-    findDoomedWrites,
+    findPendingWriteLosses,
     needsCase("no write was acknowledged", "Set workload.writesPerSecond, and let writes succeed."),
   ],
   ElectionSafety: [needsLeader],
@@ -90,7 +90,7 @@ const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   MonotonicReadsInRegion: [needsRead, needsCase("no client read an item twice in one region", READ_MORE)],
   FreshReadsInRegion: [needsRead, needsCase("no item was read after a write in the same region", READ_MORE)],
   NoDirtyReads: [
-    findDoomedReads,
+    findPendingDirtyReads,
     needsEveryCase("a rollback reached further back than the checker remembers", "Shorten the faults."),
     needsCase("no item was read", "Set workload.readsPerSecond or workload.searchesPerSecond, and let them succeed."),
   ],

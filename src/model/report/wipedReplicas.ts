@@ -51,20 +51,22 @@ export class WipedReplicaTracker {
   /** Forgets the replicas that have caught up, and returns true if there were any. */
   finishCaughtUp(): boolean {
     if (!this.isActive) return false;
-    const finished = this.#state.members.filter((member) => {
+    const recoveredMembers = this.#state.members.filter((member) => {
       const target = this.#targets.get(member.id);
       if (target === undefined) return false;
       return member.disk.peerDisk === undefined ? this.#hasLog(member, target) : this.#hasItems(member, target);
     });
-    for (const { id } of finished) this.#targets.delete(id);
-    return finished.length > 0;
+    for (const { id } of recoveredMembers) this.#targets.delete(id);
+    return recoveredMembers.length > 0;
   }
 
   #hasLog({ disk }: Member, { commitIndex }: RefillTarget): boolean {
     if (disk.quarantinedUntil !== undefined) return false;
     if (lastLogIndex(disk) >= commitIndex) return true;
     // If committed entries were lost, the leader's log is all there is to catch up with.
-    return this.#state.members.some((other) => this.#views.isLeader(other) && compareLogEnds(other.disk, disk) === 0);
+    return this.#state.members.some(
+      (member) => this.#views.isLeader(member) && compareLogEnds(member.disk, disk) === 0,
+    );
   }
 
   #hasItems({ disk }: Member, target: RefillTarget): boolean {

@@ -59,16 +59,17 @@ export function recordItemChanging({ answer, stood }: ShardAnswerCheck, truth: G
 
 /** Compares the answer `neighbours` of a shard with its acknowledged items; called when the shard's client gets it. */
 export function checkShardAnswer(
-  judged: ShardAnswerCheck,
-  known: AnswererState,
+  answerCheck: ShardAnswerCheck,
+  answerer: AnswererState,
   cluster: ClusterConfig,
   neighbours: readonly Neighbour[],
-  by: AnswerSource,
+  source: AnswerSource,
 ): void {
-  const { best, k, stood } = judged;
-  const standing = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(known.truth, id));
-  judged.answer = checkSearch(known, cluster, { best, k, standing }, neighbours, by);
-  for (const { id } of judged.answer.outdated) judged.now.set(id, known.truth.truth.get(id)?.item?.payload);
+  const { best, k, stood } = answerCheck;
+  const truthOf = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(answerer.truth, id));
+  answerCheck.answer = checkSearch(answerer, cluster, { best, k, standing: truthOf }, neighbours, source);
+  for (const { id } of answerCheck.answer.outdated)
+    answerCheck.now.set(id, answerer.truth.truth.get(id)?.item?.payload);
 }
 
 /** The nearest acknowledged items of a shard that a search did not ask. */
@@ -84,7 +85,7 @@ interface JudgedPart {
   readonly judged: ShardAnswerCheck;
 }
 
-function has(neighbours: readonly Neighbour[] | undefined, id: string): boolean {
+function includesItem(neighbours: readonly Neighbour[] | undefined, id: string): boolean {
   return neighbours?.some((neighbour) => neighbour.id === id) === true;
 }
 
@@ -94,8 +95,8 @@ function has(neighbours: readonly Neighbour[] | undefined, id: string): boolean 
  */
 function reasonOf(answer: JudgedAnswer | undefined, id: string): MissedNeighbour["why"] | undefined {
   if (answer === undefined) return "silent";
-  if (has(answer.missing, id)) return has(answer.unsearchable, id) ? "unsearchable" : "missing";
-  return has(answer.skipped, id) ? "skipped" : undefined;
+  if (includesItem(answer.missing, id)) return includesItem(answer.unsearchable, id) ? "unsearchable" : "missing";
+  return includesItem(answer.skipped, id) ? "skipped" : undefined;
 }
 
 /** Compares the merged answer `neighbours` with the true one: marks wrong items, lists missing ones, finds recall. */
@@ -103,29 +104,35 @@ export function checkMergedAnswer(
   parts: readonly JudgedPart[],
   neighbours: readonly FoundInShard[],
   k: number,
-  unasked: readonly UnaskedShard[] = [],
+  unqueriedShards: readonly UnaskedShard[] = [],
 ): Pick<Required<MergedAnswer>, "neighbours" | "missing" | "truth" | "recall"> {
   const judgedOf = (shard: number) => parts.find((part) => part.shard === shard)?.judged;
   const answerOf = (shard: number) => judgedOf(shard)?.answer;
-  const shown = neighbours.map((found): JudgedInShard => {
-    const answer = answerOf(found.shard);
-    if (has(answer?.outdated, found.id))
-      return { ...found, fault: "outdated", now: judgedOf(found.shard)?.now.get(found.id) };
-    return has(answer?.ghosts, found.id) ? { ...found, fault: "ghost" } : found;
+  const judgedResults = neighbours.map((result): JudgedInShard => {
+    const answer = answerOf(result.shard);
+    if (includesItem(answer?.outdated, result.id))
+      return { ...result, fault: "outdated", now: judgedOf(result.shard)?.now.get(result.id) };
+    return includesItem(answer?.ghosts, result.id) ? { ...result, fault: "ghost" } : result;
   });
-  const asked = parts.map(({ shard, judged }) => ({ shard, neighbours: judged.best }));
-  const best = mergeNeighbours([...asked, ...unasked.map(({ shard, best }) => ({ shard, neighbours: best }))], k);
-  const absent = best.filter(({ id }) => !has(neighbours, id));
-  const missing = absent.flatMap(({ id, shard }): readonly MissedNeighbour[] => {
-    const isUnasked = unasked.some((one) => one.shard === shard);
+  const queriedShards = parts.map(({ shard, judged }) => ({ shard, neighbours: judged.best }));
+  const expected = mergeNeighbours(
+    [...queriedShards, ...unqueriedShards.map(({ shard, best }) => ({ shard, neighbours: best }))],
+    k,
+  );
+  const absentItems = expected.filter(({ id }) => !includesItem(neighbours, id));
+  const missing = absentItems.flatMap(({ id, shard }): readonly MissedNeighbour[] => {
+    const isUnasked = unqueriedShards.some((candidate) => candidate.shard === shard);
     const isOmitted = parts.some((part) => part.shard === shard && part.outcome === "omitted");
-    const why = isUnasked ? "notAsked" : isOmitted ? "omitted" : reasonOf(answerOf(shard), id);
-    return why === undefined ? [] : [{ id, shard, why }];
+    const reason = isUnasked ? "notAsked" : isOmitted ? "omitted" : reasonOf(answerOf(shard), id);
+    return reason === undefined ? [] : [{ id, shard, why: reason }];
   });
-  const old = shown.filter(({ id, fault }) => fault !== undefined && has(best, id)).length;
+  const outdatedCount = judgedResults.filter(
+    ({ id, fault }) => fault !== undefined && includesItem(expected, id),
+  ).length;
   // If an item is missing without a reason of its own, a wrong item is in its place.
-  const wrong = shown.filter(({ id, fault }) => fault !== undefined && !has(best, id)).length;
-  const pushedOut = Math.min(wrong, absent.length - missing.length);
-  const recall = best.length === 0 ? 1 : (best.length - missing.length - old - pushedOut) / best.length;
-  return { neighbours: shown, missing, truth: best.map(({ id, shard }) => ({ id, shard })), recall };
+  const wrongCount = judgedResults.filter(({ id, fault }) => fault !== undefined && !includesItem(expected, id)).length;
+  const pushedOut = Math.min(wrongCount, absentItems.length - missing.length);
+  const recall =
+    expected.length === 0 ? 1 : (expected.length - missing.length - outdatedCount - pushedOut) / expected.length;
+  return { neighbours: judgedResults, missing, truth: expected.map(({ id, shard }) => ({ id, shard })), recall };
 }

@@ -22,8 +22,8 @@ const UNBATCHED_TIME = seconds(1);
  */
 function countIndependentWrites({ router, config: { workload } }: ShardedState): number {
   if ((workload.retries ?? 0) > 0) return 0;
-  const open = clientIds(workload.clients).map((id) => router.open.filter(({ client }) => client === id).length);
-  return workload.maxOpen - Math.max(...open);
+  const openCounts = clientIds(workload.clients).map((id) => router.open.filter(({ client }) => client === id).length);
+  return workload.maxOpen - Math.max(...openCounts);
 }
 
 /** Processes the events up to the next decision that depends on several shards, but not beyond `limit`. */
@@ -32,10 +32,10 @@ function runBatch({ sharded, shards }: ShardedRun, limit: Micros, maxWrites: num
   // Hedges share a budget, so their instant is a batch of its own, in which the lowest shard goes first as usual.
   const mayHedge = state.router.open.some(({ isRead }) => isRead);
   const nextHedgeAt = mayHedge ? later(sharded.nextSecondAt, after(state.now, micros(1))) : NEVER;
-  const bound = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
+  const batchEnd = [sharded.nextMoveAt, nextReadAt(state.workload), nextHedgeAt].reduce(earlier, limit);
   const writes: ScatterRequest[] = [];
-  while (sharded.nextAskAt < bound && writes.length < maxWrites) writes.push(dispatchNextRequest(sharded));
-  const end = earlier(bound, sharded.nextAskAt);
+  while (sharded.nextAskAt < batchEnd && writes.length < maxWrites) writes.push(dispatchNextRequest(sharded));
+  const end = earlier(batchEnd, sharded.nextAskAt);
   const needsStatuses = end === sharded.nextMoveAt;
   for (const shard of shards) {
     shard.processEventsBefore(end);

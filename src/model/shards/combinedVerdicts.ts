@@ -23,7 +23,7 @@ function severity({ brokenPromise, count }: ShardVerdict): number {
  * guarantee ranks worst, then any anomaly, then the earlier one. It is guaranteed only if every shard guarantees it;
  * otherwise the first such shard supplies the reason.
  */
-export function worstVerdict<Of extends ShardVerdict>(ofShards: readonly Of[]): Of | undefined {
+export function worstVerdict<Verdict extends ShardVerdict>(ofShards: readonly Verdict[]): Verdict | undefined {
   const [worst] = ofShards.toSorted((a, b) => severity(b) - severity(a) || (a.at ?? 0) - (b.at ?? 0));
   if (worst === undefined) return undefined;
   const name = shardName(ofShards.indexOf(worst));
@@ -40,6 +40,6 @@ export function worstVerdict<Of extends ShardVerdict>(ofShards: readonly Of[]): 
 /** The reason from the first shard without the guarantee. A name fits several shards, so the shard is added. */
 function firstWithdrawalReason(ofShards: readonly ShardVerdict[]): string {
   const first = ofShards.findIndex(({ promised }) => !promised);
-  const because = ofShards[first]?.withdrawnBy ?? "";
-  return /\b[rm]\d/.test(because) ? `${because} in shard ${shardName(first)}` : because;
+  const reason = ofShards[first]?.withdrawnBy ?? "";
+  return /\b[rm]\d/.test(reason) ? `${reason} in shard ${shardName(first)}` : reason;
 }

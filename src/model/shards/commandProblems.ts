@@ -9,9 +9,9 @@ import type { ShardedWorld } from "./state.ts";
 
 /** For each shard that `command` concerns, the reason why it cannot carry the command out now, if there is one. */
 export function listShardProblems(sharded: ShardedWorld, command: Command): readonly (CommandProblem | undefined)[] {
-  return sharded.clusters.flatMap((cluster, at) => {
-    const own = commandForShard(sharded, command, at);
-    return own === undefined ? [] : [validateCommand(cluster, own)];
+  return sharded.clusters.flatMap((cluster, index) => {
+    const shardCommand = commandForShard(sharded, command, index);
+    return shardCommand === undefined ? [] : [validateCommand(cluster, shardCommand)];
   });
 }
 

@@ -8,28 +8,28 @@ export const MIN_ITEMS_PER_SHARD = 10;
 
 const filledParts = new WeakMap<DatasetContent, DatasetContent>();
 
-function addCopies(part: DatasetContent, whole: DatasetContent, shard: number): DatasetContent {
+function addCopies(part: DatasetContent, fullDataset: DatasetContent, shard: number): DatasetContent {
   const { name, label, similarity, dimension, items, initialCount } = part;
   // Copies of the shard's own items are near its centre, if items are divided by nearness.
-  const originals = items.length > 0 ? items : whole.items;
-  const copies = Array.from({ length: MIN_ITEMS_PER_SHARD - initialCount }, (_, at) => {
-    const { id, drafts } = present(originals[(shard + at) % originals.length], "an item to copy");
-    return { id: `${id}~${shardName(shard)}${at + 1}`, drafts };
+  const originals = items.length > 0 ? items : fullDataset.items;
+  const duplicates = Array.from({ length: MIN_ITEMS_PER_SHARD - initialCount }, (_, index) => {
+    const { id, drafts } = present(originals[(shard + index) % originals.length], "an item to copy");
+    return { id: `${id}~${shardName(shard)}${index + 1}`, drafts };
   });
   return {
     ...{ name, label, similarity, dimension },
-    items: items.toSpliced(initialCount, 0, ...copies),
+    items: items.toSpliced(initialCount, 0, ...duplicates),
     initialCount: MIN_ITEMS_PER_SHARD,
     get byMeaning() {
-      return part.byMeaning && whole.byMeaning && fillShard(part.byMeaning, whole.byMeaning, shard);
+      return part.byMeaning && fullDataset.byMeaning && fillShard(part.byMeaning, fullDataset.byMeaning, shard);
     },
   };
 }
 
-/** A shard's `part` of the data set `whole`, with enough initial items. Any copies are among its first items. */
-export function fillShard(part: DatasetContent, whole: DatasetContent, shard: number): DatasetContent {
+/** A shard's `part` of the data set `fullDataset`, with enough initial items. Any copies are among its first items. */
+export function fillShard(part: DatasetContent, fullDataset: DatasetContent, shard: number): DatasetContent {
   if (part.initialCount >= MIN_ITEMS_PER_SHARD) return part;
-  const filled = filledParts.get(part) ?? addCopies(part, whole, shard);
-  filledParts.set(part, filled);
-  return filled;
+  const paddedPart = filledParts.get(part) ?? addCopies(part, fullDataset, shard);
+  filledParts.set(part, paddedPart);
+  return paddedPart;
 }

@@ -18,22 +18,22 @@ export function isPossible(sharded: ShardedWorld, { command, shard }: InternalCo
 /** The command must be possible. */
 export function runInternalCommand(
   sharded: ShardedWorld,
-  { command, shard: only, starts, ends }: InternalCommand,
-  by: CommandSource,
+  { command, shard: targetShard, starts, ends }: InternalCommand,
+  source: CommandSource,
 ): readonly ShardLifecycle[] {
-  const endsCut = ends !== undefined && command.kind === "heal";
-  const given = sharded.clusters.map(({ network }, shard) => {
-    if (only !== undefined) return shard === only ? command : undefined;
-    return endsCut && !hasDisconnection(network, ends) ? undefined : commandForShard(sharded, command, shard);
+  const endsPartition = ends !== undefined && command.kind === "heal";
+  const shardCommands = sharded.clusters.map(({ network }, shard) => {
+    if (targetShard !== undefined) return shard === targetShard ? command : undefined;
+    return endsPartition && !hasDisconnection(network, ends) ? undefined : commandForShard(sharded, command, shard);
   });
-  const moved = only === undefined ? applyToMachines(sharded, command, { starts, ends }, by) : [];
+  const machineRequests = targetShard === undefined ? applyToMachines(sharded, command, { starts, ends }, source) : [];
   // The machines keep track of their own overlapping faults, so a shard is only told the result.
-  const origin = { by, starts, ends: endsCut || only !== undefined ? ends : undefined };
-  const orders = sharded.clusters.flatMap((cluster, shard) => {
-    const own = given[shard];
-    return own === undefined ? [] : { shard, orders: executeCommand(cluster, own, origin) };
+  const origin = { by: source, starts, ends: endsPartition || targetShard !== undefined ? ends : undefined };
+  const lifecycleRequests = sharded.clusters.flatMap((cluster, shard) => {
+    const shardCommand = shardCommands[shard];
+    return shardCommand === undefined ? [] : { shard, orders: executeCommand(cluster, shardCommand, origin) };
   });
   checkWaitingSoon(sharded.state);
   settleMachines(sharded);
-  return [...moved, ...orders];
+  return [...machineRequests, ...lifecycleRequests];
 }

@@ -40,8 +40,8 @@ export function shardByHash(id: string, count: number): number {
 }
 
 /** The shard of an item, even of a deleted one. For an item that was never written, the hash of its id decides. */
-export function shardOfItem({ count, regions }: ShardingScheme, id: string, settled: PinnedShards): number {
-  return regions?.shardOf.get(id) ?? settled.get(id) ?? shardByHash(id, count);
+export function shardOfItem({ count, regions }: ShardingScheme, id: string, pinnedShards: PinnedShards): number {
+  return regions?.shardOf.get(id) ?? pinnedShards.get(id) ?? shardByHash(id, count);
 }
 
 /** The shard nearest to a new item's first vector; undefined if the item has a shard, or the hash of its id decides. */
@@ -49,41 +49,41 @@ export function shardByFirstVector(
   { regions }: ShardingScheme,
   id: string,
   vector: Float32Array,
-  settled: PinnedShards,
+  pinnedShards: PinnedShards,
 ): number | undefined {
-  if (regions === undefined || regions.shardOf.has(id) || settled.has(id)) return undefined;
+  if (regions === undefined || regions.shardOf.has(id) || pinnedShards.has(id)) return undefined;
   return shardsByDistance(regions.centres, vector)[0];
 }
 
 /** The parts of each dataset, one for each shard. A dataset never changes, so later runs share its parts. */
 const splitCache = new WeakMap<DatasetContent, LruCache<ShardCentroids | number, readonly DatasetContent[]>>();
 
-function computeSplit(dataset: DatasetContent, homes: ShardingScheme): readonly DatasetContent[] {
+function computeSplit(dataset: DatasetContent, scheme: ShardingScheme): readonly DatasetContent[] {
   const { name, label, similarity, dimension, items, initialCount } = dataset;
-  const parts = Array.from({ length: homes.count }, () => ({ items: [...items.slice(0, 0)], initialCount: 0 }));
-  const nobody: PinnedShards = new Map();
-  for (const [at, item] of items.entries()) {
-    const part = present(parts[shardOfItem(homes, item.id, nobody)], "the shard of an item");
+  const parts = Array.from({ length: scheme.count }, () => ({ items: [...items.slice(0, 0)], initialCount: 0 }));
+  const noPinnedItems: PinnedShards = new Map();
+  for (const [index, item] of items.entries()) {
+    const part = present(parts[shardOfItem(scheme, item.id, noPinnedItems)], "the shard of an item");
     part.items.push(item);
-    if (at < initialCount) part.initialCount += 1;
+    if (index < initialCount) part.initialCount += 1;
   }
   return parts.map((part, shard) => ({
     ...{ name, label, similarity, dimension },
     ...part,
     // Semantic embeddings are computed lazily, as in the whole data set.
     get byMeaning() {
-      return dataset.byMeaning && splitOnce(dataset.byMeaning, homes)[shard];
+      return dataset.byMeaning && splitOnce(dataset.byMeaning, scheme)[shard];
     },
   }));
 }
 
-function splitOnce(dataset: DatasetContent, homes: ShardingScheme): readonly DatasetContent[] {
-  return getCacheFor(splitCache, dataset).get(homes.regions ?? homes.count, () => computeSplit(dataset, homes));
+function splitOnce(dataset: DatasetContent, scheme: ShardingScheme): readonly DatasetContent[] {
+  return getCacheFor(splitCache, dataset).get(scheme.regions ?? scheme.count, () => computeSplit(dataset, scheme));
 }
 
 /** The part of `dataset` that each shard has. A single shard has all of it. */
-export function splitDataset(dataset: DatasetContent, homes: ShardingScheme): readonly DatasetContent[] {
-  if (homes.count === 1) return [dataset];
-  const parts = splitOnce(dataset, homes);
-  return homes.evenLoad ? parts.map((part, shard) => fillShard(part, dataset, shard)) : parts;
+export function splitDataset(dataset: DatasetContent, scheme: ShardingScheme): readonly DatasetContent[] {
+  if (scheme.count === 1) return [dataset];
+  const parts = splitOnce(dataset, scheme);
+  return scheme.evenLoad ? parts.map((part, shard) => fillShard(part, dataset, shard)) : parts;
 }

@@ -33,18 +33,18 @@ const MAX_TRAINING_COMPONENTS = 2_000_000;
 type Vector = Float32Array | Centre;
 
 /** The cosine between two vectors of unit length. */
-function cosine(one: Vector, other: Vector): number {
+function cosine(a: Vector, b: Vector): number {
   let sum = 0;
-  for (let at = 0; at < one.length; at += 1) sum += (one[at] ?? 0) * (other[at] ?? 0);
+  for (let index = 0; index < a.length; index += 1) sum += (a[index] ?? 0) * (b[index] ?? 0);
   return sum;
 }
 
 /** The centre nearest to a vector, and its cosine with the vector; of several equally near, the first. */
 function nearest(centres: readonly Centre[], vector: Vector): { readonly slot: number; readonly score: number } {
   let [slot, score] = [0, Number.NEGATIVE_INFINITY];
-  for (const [at, centre] of centres.entries()) {
-    const own = cosine(centre, vector);
-    if (own > score) [slot, score] = [at, own];
+  for (const [index, centre] of centres.entries()) {
+    const similarity = cosine(centre, vector);
+    if (similarity > score) [slot, score] = [index, similarity];
   }
   return { slot, score };
 }
@@ -58,79 +58,80 @@ export function shardsByDistance(centres: readonly Centre[], vector: Vector): re
 /** The centres with which k-means starts: random items, with preference for those far from earlier centres. */
 function seedCentroids(rows: readonly Vector[], count: number, rng: RngState): readonly Centre[] {
   const centres = [Float64Array.from(present(rows[nextBelow(rng, rows.length)], "a row"))];
-  const apart = rows.map(() => Number.POSITIVE_INFINITY);
+  const distances = rows.map(() => Number.POSITIVE_INFINITY);
   while (centres.length < count) {
     const last = present(centres.at(-1), "a centre");
     let sum = 0;
-    for (const [at, row] of rows.entries()) {
+    for (const [index, row] of rows.entries()) {
       const distance = Math.max(0, 2 - 2 * cosine(last, row));
-      apart[at] = Math.min(apart[at] ?? 0, distance);
-      sum += apart[at] ?? 0;
+      distances[index] = Math.min(distances[index] ?? 0, distance);
+      sum += distances[index] ?? 0;
     }
-    let left = nextFraction(rng) * sum;
-    const found = apart.findIndex((distance) => {
-      left -= distance;
-      return left < 0;
+    let remainingWeight = nextFraction(rng) * sum;
+    const chosenIndex = distances.findIndex((distance) => {
+      remainingWeight -= distance;
+      return remainingWeight < 0;
     });
-    centres.push(Float64Array.from(present(rows[Math.max(found, 0)], "a row")));
+    centres.push(Float64Array.from(present(rows[Math.max(chosenIndex, 0)], "a row")));
   }
   return centres;
 }
 
-/** The vector `sum` at unit length, or `before` if its length is 0. */
-function normalizeOr(sum: Centre, before: Centre): Centre {
+/** The vector `sum` at unit length, or `fallback` if its length is 0. */
+function normalizeOr(sum: Centre, fallback: Centre): Centre {
   const length = Math.sqrt(cosine(sum, sum));
-  return length > 0 ? sum.map((value) => value / length) : before;
+  return length > 0 ? sum.map((value) => value / length) : fallback;
 }
 
 /** One round of k-means: each centre moves to the mean of its items. If it has none, it moves to a far-off item. */
 function updateCentroids(rows: readonly Vector[], centres: readonly Centre[]): readonly Centre[] {
   const sums = centres.map((centre) => new Float64Array(centre.length));
   const counts = centres.map(() => 0);
-  const far = rows.map((row, at) => {
+  const assignments = rows.map((row, index) => {
     const { slot, score } = nearest(centres, row);
     const sum = present(sums[slot], "a sum");
-    for (let place = 0; place < sum.length; place += 1) sum[place] = (sum[place] ?? 0) + (row[place] ?? 0);
+    for (let dimension = 0; dimension < sum.length; dimension += 1)
+      sum[dimension] = (sum[dimension] ?? 0) + (row[dimension] ?? 0);
     counts[slot] = (counts[slot] ?? 0) + 1;
-    return { at, score };
+    return { at: index, score };
   });
-  if (counts.includes(0)) far.sort((a, b) => a.score - b.score || a.at - b.at);
+  if (counts.includes(0)) assignments.sort((a, b) => a.score - b.score || a.at - b.at);
   return centres.map((centre, slot) => {
     if (counts[slot] !== 0) return normalizeOr(present(sums[slot], "a sum"), centre);
-    const row = far.shift();
+    const row = assignments.shift();
     return row === undefined ? centre : Float64Array.from(present(rows[row.at], "a row"));
   });
 }
 
 /** A random selection of `rows`, or all if there are few. */
 function sampleRows(rows: readonly Vector[], rng: RngState): readonly Vector[] {
-  const most = Math.min(MAX_TRAINING_ROWS, Math.ceil(MAX_TRAINING_COMPONENTS / (rows[0]?.length ?? 1)));
-  if (rows.length <= most) return rows;
-  const left = [...rows];
-  for (let at = 0; at < most; at += 1) {
-    const other = at + nextBelow(rng, left.length - at);
-    [left[at], left[other]] = [present(left[other], "a row"), present(left[at], "a row")];
+  const maxRows = Math.min(MAX_TRAINING_ROWS, Math.ceil(MAX_TRAINING_COMPONENTS / (rows[0]?.length ?? 1)));
+  if (rows.length <= maxRows) return rows;
+  const shuffled = [...rows];
+  for (let index = 0; index < maxRows; index += 1) {
+    const swapIndex = index + nextBelow(rng, shuffled.length - index);
+    [shuffled[index], shuffled[swapIndex]] = [present(shuffled[swapIndex], "a row"), present(shuffled[index], "a row")];
   }
-  return left.slice(0, most);
+  return shuffled.slice(0, maxRows);
 }
 
 function runKMeans(catalogue: readonly CatalogueItem[], count: number, seed: number): ShardCentroids {
-  const firsts = catalogue.flatMap(({ id, drafts: [first] }) =>
+  const firstVersions = catalogue.flatMap(({ id, drafts: [first] }) =>
     first === undefined ? [] : [{ id, values: first.embedding.values }],
   );
   const rng = rngStream(seed, Stream.nearness);
   const rows = sampleRows(
-    firsts.map(({ values }) => values),
+    firstVersions.map(({ values }) => values),
     rng,
   );
   let centres = rows.length === 0 ? [] : seedCentroids(rows, count, rng);
   for (let round = 0; round < MAX_ITERATIONS; round += 1) {
     const next = updateCentroids(rows, centres);
-    const isDone = next.every((centre, slot) => centre.every((value, at) => value === centres[slot]?.[at]));
+    const isDone = next.every((centre, slot) => centre.every((value, index) => value === centres[slot]?.[index]));
     centres = next;
     if (isDone) break;
   }
-  return { centres, shardOf: new Map(firsts.map(({ id, values }) => [id, nearest(centres, values).slot])) };
+  return { centres, shardOf: new Map(firstVersions.map(({ id, values }) => [id, nearest(centres, values).slot])) };
 }
 
 /** Cached clusterings. Catalogues are immutable, so runs with the same seed and shard count share a result. */

@@ -22,19 +22,19 @@ interface ShardedRunFactory {
   /** Makes a run before its first event. */
   begin(config: ShardedConfig, dataset: DatasetContent): Run;
   /** Makes a run that continues from a checkpoint. */
-  goOn(standing: RunSnapshot, dataset: DatasetContent): Run;
-  /** Starts a measurement for each element of `wanted` in a sharded cluster. */
-  gauges(run: Run, wanted: readonly GaugeRequest[]): readonly Gauge[];
+  goOn(snapshot: RunSnapshot, dataset: DatasetContent): Run;
+  /** Starts a measurement for each element of `requests` in a sharded cluster. */
+  gauges(run: Run, requests: readonly GaugeRequest[]): readonly Gauge[];
 }
 
-let installed: ShardedRunFactory | undefined;
+let installedFactory: ShardedRunFactory | undefined;
 
 /** Registers the factory for sharded clusters; `shardedRun.ts` calls this. */
-export function registerShardedFactory(maker: ShardedRunFactory): void {
-  installed = maker;
+export function registerShardedFactory(factory: ShardedRunFactory): void {
+  installedFactory = factory;
 }
 
 /** The factory for sharded clusters. Throws if `shardedRun.ts` was not imported. */
 export function getShardedFactory(): ShardedRunFactory {
-  return present(installed, "the code for sharded clusters");
+  return present(installedFactory, "the code for sharded clusters");
 }

@@ -47,21 +47,21 @@ export function createProcessor(at: Micros): Processor {
 export function loadTotalsAt({ effort, busyUntil }: Processor, at: Micros, isUp: boolean): LoadTotals {
   if (at <= effort.at) return effort;
   const windowStart = findWindowStart(at);
-  const carried = effort.at >= windowStart ? effort.workedInWindow : 0;
-  if (!isUp) return { ...effort, at, lately: 0, workedInWindow: carried };
-  const passed = between(effort.at, at);
-  const worked = earlier(passed, later(ZERO, between(effort.at, busyUntil)));
-  const left = (time: number) => pow(0.5, time / LOAD_HALF_LIFE);
-  const busy = 1 - (1 - effort.lately) * left(worked);
+  const earlierWork = effort.at >= windowStart ? effort.workedInWindow : 0;
+  if (!isUp) return { ...effort, at, lately: 0, workedInWindow: earlierWork };
+  const elapsed = between(effort.at, at);
+  const workDuration = earlier(elapsed, later(ZERO, between(effort.at, busyUntil)));
+  const decayOver = (time: number) => pow(0.5, time / LOAD_HALF_LIFE);
+  const utilization = 1 - (1 - effort.lately) * decayOver(workDuration);
   // The work is one stretch from `effort.at` on, so no later window holds more of it than the second window.
-  const inFirstWindow = Math.min(worked, findWindowStart(effort.at) + PEAK_WINDOW - effort.at);
-  const inSecondWindow = Math.min(worked - inFirstWindow, PEAK_WINDOW);
+  const inFirstWindow = Math.min(workDuration, findWindowStart(effort.at) + PEAK_WINDOW - effort.at);
+  const inSecondWindow = Math.min(workDuration - inFirstWindow, PEAK_WINDOW);
   return {
     at,
-    upFor: after(effort.upFor, passed),
-    worked: after(effort.worked, worked),
-    lately: busy * left(passed - worked),
-    workedInWindow: carried + Math.max(0, effort.at + worked - Math.max(effort.at, windowStart)),
+    upFor: after(effort.upFor, elapsed),
+    worked: after(effort.worked, workDuration),
+    lately: utilization * decayOver(elapsed - workDuration),
+    workedInWindow: earlierWork + Math.max(0, effort.at + workDuration - Math.max(effort.at, windowStart)),
     peakWorked: Math.max(effort.peakWorked, effort.workedInWindow + inFirstWindow, inSecondWindow),
   };
 }
@@ -77,9 +77,9 @@ function findWindowStart(at: Micros): number {
 
 /** A machine's mean and peak load, from 0 to 1. */
 export function summarizeLoad({ upFor, worked, peakWorked }: LoadTotals): { busy: number; peakBusy: number } {
-  const busy = upFor === 0 ? 0 : worked / upFor;
+  const utilization = upFor === 0 ? 0 : worked / upFor;
   // A machine that was up for only part of a window would otherwise have a peak below its mean.
-  return { busy, peakBusy: Math.max(busy, peakWorked / PEAK_WINDOW) };
+  return { busy: utilization, peakBusy: Math.max(utilization, peakWorked / PEAK_WINDOW) };
 }
 
 /** Adds the work on a message that has arrived; it takes the time `cost`. Returns the time at which it begins. */

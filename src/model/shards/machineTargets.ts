@@ -40,14 +40,14 @@ export function resolveMachineTarget(
   return { ...verb, replicaId: machine };
 }
 
-/** A random machine among those on which `verb` is possible now; undefined if there is none. */
+/** A random machine among those on which `action` is possible now; undefined if there is none. */
 function pickRandomMachine(
   { state }: ShardedWorld,
-  verb: UntargetedCommand,
+  action: UntargetedCommand,
   isOpen: CommandPredicate,
 ): MachineId | undefined {
-  const open = state.machines.filter(({ id }) => isOpen({ ...verb, replicaId: id }));
-  return open.length === 0 ? undefined : open[nextBelow(state.aims.rng, open.length)]?.id;
+  const validTargets = state.machines.filter(({ id }) => isOpen({ ...action, replicaId: id }));
+  return validTargets.length === 0 ? undefined : validTargets[nextBelow(state.aims.rng, validTargets.length)]?.id;
 }
 
 /** For each shard, the machine on which its leader runs; undefined if the shard has no leader. */
@@ -63,14 +63,17 @@ export function findLeaderMachine({ clusters, state: { table } }: ShardedWorld, 
 
 /** The machine for a command that is aimed at the leader. `was` is the machine that it hit when the user gave it. */
 const LEADER_RESOLVERS: Readonly<
-  Record<ClusterKind, (sharded: ShardedWorld, was: MachineId | undefined) => MachineId | undefined>
-> = { led: machineWithMostLeaders, leaderless: (sharded, was) => was ?? lastWriter(sharded) };
+  Record<ClusterKind, (sharded: ShardedWorld, previousMachine: MachineId | undefined) => MachineId | undefined>
+> = { led: machineWithMostLeaders, leaderless: (sharded, previousMachine) => previousMachine ?? lastWriter(sharded) };
 
 /** The machine on which the most shards have their leader; of several, the machine with the lowest number. */
 function machineWithMostLeaders(sharded: ShardedWorld): MachineId | undefined {
-  const leads = leaderMachinesOf(sharded);
-  const ranked = sharded.state.machines.map(({ id }) => ({ id, shards: leads.filter((one) => one === id).length }));
-  const [first] = ranked.sort((a, b) => b.shards - a.shards || a.id - b.id);
+  const leaderMachines = leaderMachinesOf(sharded);
+  const leaderCounts = sharded.state.machines.map(({ id }) => ({
+    id,
+    shards: leaderMachines.filter((leaderMachine) => leaderMachine === id).length,
+  }));
+  const [first] = leaderCounts.sort((a, b) => b.shards - a.shards || a.id - b.id);
   return first === undefined || first.shards === 0 ? undefined : first.id;
 }
 

@@ -55,11 +55,12 @@ export interface MachinesState {
 export function admitMachine(state: MachinesState): void {
   const { network, machines } = state;
   const id = replicaId(state.lastMachine + 1);
-  const all = machines.map((machine) => machine.id);
+  const machineIds = machines.map((machine) => machine.id);
   const isNamed = network.groups.some((group) => group.includes(id));
-  const [beside = id] = isNamed ? [] : sideToJoin(network.groups, all);
-  const joined = (group: readonly Address[]) => (group.includes(beside) && !isNamed ? [...group, id] : group);
-  const divisions = network.divisions.map((division) => ({ ...division, groups: division.groups.map(joined) }));
+  const [neighbour = id] = isNamed ? [] : sideToJoin(network.groups, machineIds);
+  const withNewMachine = (group: readonly Address[]) =>
+    group.includes(neighbour) && !isNamed ? [...group, id] : group;
+  const divisions = network.divisions.map((division) => ({ ...division, groups: division.groups.map(withNewMachine) }));
   replaceDisconnections(network, { ...network, divisions });
   const running = machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map((machine) => machine.id);
   state.config = { ...state.config, shards: withMachine(state.config.shards, id, running) };
@@ -83,7 +84,7 @@ export function isPaused({ conditions, pausedUntil }: ShardedMachine, now: Micro
 
 /** True if `table` places any replica on this machine. */
 export function hostsReplicas(table: PlacementTable, id: MachineId): boolean {
-  return table.some((copies) => copies.includes(id));
+  return table.some((hosts) => hosts.includes(id));
 }
 
 /** True if a machine has capacity for another replica, counting the replicas that are moving to it. */
@@ -112,12 +113,12 @@ function validateMachineRemoval(state: MachinesState, id: MachineId): CommandPro
   if (machine.isLeaving) return problem("machine", `${name} is already being removed.`);
   if (!machine.isUp && hostsReplicas(state.table, id))
     return problem("machine", `${name} is down. Restart or wipe it first, so that its replicas can move.`);
-  const others = state.machines.filter(({ isLeaving }) => !isLeaving).length - 1;
-  if (others < replicaCount) {
+  const remainingCount = state.machines.filter(({ isLeaving }) => !isLeaving).length - 1;
+  if (remainingCount < replicaCount) {
     return problem("machine", `Too few machines would remain: each shard needs ${replicaCount}. Add a machine first.`);
   }
   const { count, room = count } = state.config.shards;
-  if (others * room >= count * replicaCount) return undefined;
+  if (remainingCount * room >= count * replicaCount) return undefined;
   return problem("machine", `The other machines have no capacity for the replicas on ${name}. Add a machine first.`);
 }
 

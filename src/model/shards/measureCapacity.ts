@@ -26,7 +26,7 @@ function searchCosts({ visitTime = defaultVisitTime(WORK_COSTS.scan) }: RunConfi
 function createBenchmarkConfig(
   config: RunConfig,
   { shards: count, machines }: ShardedClusterSize,
-  ask: Partial<RunConfig["workload"]>,
+  workloadOverrides: Partial<RunConfig["workload"]>,
 ): ShardedConfig {
   const { cluster, network, workload } = config;
   const { processingCost, scanTime = ZERO } = cluster;
@@ -47,7 +47,7 @@ function createBenchmarkConfig(
       readsPerSecond: 0,
       searchesPerSecond: 0,
       askAgainAfter: ZERO,
-      ...ask,
+      ...workloadOverrides,
     },
     shards: { ...DEFAULT_SHARDS, count, machines },
   };
@@ -56,23 +56,23 @@ function createBenchmarkConfig(
 function measureWriteThroughput(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): number {
   const { processingCost, replicaCount } = createBenchmarkConfig(config, size, {}).cluster;
   // A write costs one request and a round trip to each other replica. Do not offer more load than that allows.
-  const possible = (size.machines * (seconds(1) / processingCost)) / (2 * replicaCount - 1);
-  const writesPerSecond = Math.min(MAX_WRITES_PER_SECOND, Math.ceil(possible));
+  const maxWriteRate = (size.machines * (seconds(1) / processingCost)) / (2 * replicaCount - 1);
+  const writesPerSecond = Math.min(MAX_WRITES_PER_SECOND, Math.ceil(maxWriteRate));
   const run = new ShardedRun(createBenchmarkConfig(config, size, { writesPerSecond, maxOpen: 50 }), dataset);
-  const saved = () => run.clusters.reduce((sum, { state }) => sum + state.counters.writesAcknowledged, 0);
+  const countAcknowledged = () => run.clusters.reduce((sum, { state }) => sum + state.counters.writesAcknowledged, 0);
   run.runUntil(WARM);
-  const before = saved();
+  const initialCount = countAcknowledged();
   run.runUntil(END);
-  return saved() - before;
+  return countAcknowledged() - initialCount;
 }
 
 function measureSearchLatency(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): number {
   const run = new ShardedRun(createBenchmarkConfig(config, size, { searchesPerSecond: 2 }), dataset);
-  const times: number[] = [];
-  run.sharded.onAnswer = ({ askedAt, endedAt }) => times.push(toMillis(between(askedAt, endedAt)));
+  const latencies: number[] = [];
+  run.sharded.onAnswer = ({ askedAt, endedAt }) => latencies.push(toMillis(between(askedAt, endedAt)));
   run.runUntil(micros(END * 4));
   run.sharded.settle();
-  return quantilesOf(times).p50 ?? 0;
+  return quantilesOf(latencies).p50 ?? 0;
 }
 
 /** Measures the write throughput and search latency of `config` at this size. */

@@ -16,7 +16,7 @@ export interface OmissionState extends MachinesState {
   absences?: readonly (readonly (Absence | undefined)[])[];
 }
 
-const NONE: readonly never[] = [];
+const NO_SHARDS: readonly never[] = [];
 
 function findReturnTime(state: MachinesState, client: ClientId, id: MachineId | undefined): Micros {
   const { network, now } = state;
@@ -33,8 +33,10 @@ export function reviewAbsences(state: OmissionState): void {
   state.absences = clientIds(config.workload.clients).map((client, slot) =>
     table.map((machines, shard) => {
       const until = machines.map((id) => findReturnTime(state, client, id)).reduce(earlier, NEVER);
-      const known = absences?.[slot]?.[shard];
-      return until > now ? { since: known && known.until >= now ? known.since : now, until } : undefined;
+      const previousAbsence = absences?.[slot]?.[shard];
+      return until > now
+        ? { since: previousAbsence && previousAbsence.until >= now ? previousAbsence.since : now, until }
+        : undefined;
     }),
   );
 }
@@ -46,21 +48,21 @@ export function listOmittedShards(
   at: Micros,
   shards?: readonly number[],
 ): readonly number[] {
-  const own = absences?.[clientSlotOf(client)];
+  const clientAbsences = absences?.[clientSlotOf(client)];
   const { omitAfter } = config.shards;
-  if (own === undefined || omitAfter === undefined) return NONE;
-  const wanted = shards ?? [...table.keys()];
-  const omitted = wanted.filter((shard) => {
-    const absence = own[shard];
+  if (clientAbsences === undefined || omitAfter === undefined) return NO_SHARDS;
+  const requestedShards = shards ?? [...table.keys()];
+  const omittedShards = requestedShards.filter((shard) => {
+    const absence = clientAbsences[shard];
     return absence !== undefined && at < absence.until && between(absence.since, at) >= omitAfter;
   });
-  return omitted.length < wanted.length ? omitted : NONE;
+  return omittedShards.length < requestedShards.length ? omittedShards : NO_SHARDS;
 }
 
 /** For each shard, the clients whose searches leave it out now. Empty without `omitAfter`. */
 export function listOmittingClients(state: OmissionState): readonly (readonly ClientId[])[] {
-  if (state.absences === undefined) return NONE;
+  if (state.absences === undefined) return NO_SHARDS;
   const clients = clientIds(state.config.workload.clients);
-  const omitted = clients.map((client) => new Set(listOmittedShards(state, client, state.now)));
-  return state.table.map((_, shard) => clients.filter((_client, slot) => omitted[slot]?.has(shard)));
+  const omittedByClient = clients.map((client) => new Set(listOmittedShards(state, client, state.now)));
+  return state.table.map((_, shard) => clients.filter((_client, slot) => omittedByClient[slot]?.has(shard)));
 }

@@ -14,28 +14,28 @@ import type { InternalCommand, ShardedState, ShardedWorld, ShardLifecycle } from
 /** The timeline marks this many of the newest faults and ends. */
 const MAX_MARKED_COMMANDS = 500;
 
-interface Strike extends InternalCommand {
+interface DrawnFault extends InternalCommand {
   readonly recovery: Command;
 }
 
 /** For each target, the commands that would hit its running members. */
-function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: RandomFaultPlan): readonly Strike[][] {
-  const strike = (replicaId: ReplicaId, shard?: number): Strike => {
+function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: RandomFaultPlan): readonly DrawnFault[][] {
+  const faultOn = (replicaId: ReplicaId, shard?: number): DrawnFault => {
     const command = { ...fault, replicaId };
     return { command, shard, recovery: recoveryCommandFor(command) };
   };
   if (FAULTS[fault.kind].target === "replica")
     return clusters.flatMap(({ members }, shard) =>
-      members.filter(({ alive }) => alive).map(({ id }) => [strike(id, shard)]),
+      members.filter(({ alive }) => alive).map(({ id }) => [faultOn(id, shard)]),
     );
-  if (!byZone) return state.machines.filter(({ isUp }) => isUp).map(({ id }) => [strike(id)]);
+  if (!byZone) return state.machines.filter(({ isUp }) => isUp).map(({ id }) => [faultOn(id)]);
   return (state.config.shards.zones ?? []).map((zone) => {
     const machines = state.machines.filter(({ id }) => zone.machines.includes(id));
     const running = machines.filter(({ isUp }) => isUp);
     // The machines of an isolated zone still reach each other.
     return fault.kind === "isolate" && running.length > 0
       ? [{ command: { kind: "partition", groups: [machines.map(({ id }) => id)] }, recovery: { kind: "heal" } }]
-      : running.map(({ id }) => strike(id));
+      : running.map(({ id }) => faultOn(id));
   });
 }
 
@@ -44,8 +44,8 @@ function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
   const { randomFaults, now, aims, config } = sharded.state;
   randomFaults.nextAt = after(now, plan.every);
   const targets = listTargets(sharded, plan)
-    .map((strikes) => strikes.filter((strike) => isPossible(sharded, strike)))
-    .filter((strikes) => strikes.length > 0);
+    .map((faults) => faults.filter((fault) => isPossible(sharded, fault)))
+    .filter((faults) => faults.length > 0);
   if (targets.length === 0) return;
   randomFaults.struck += 1;
   const pending = [...randomFaults.pending];
@@ -61,11 +61,11 @@ function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
 }
 
 /** Undefined if the command would end a fault that is over, or that another fault prolongs. */
-function resolveEnd({ state, clusters }: ShardedWorld, due: InternalCommand): InternalCommand | undefined {
-  if (due.ends === undefined) return due;
-  const owner = due.shard === undefined ? state : present(clusters[due.shard], "a shard");
-  const found = resolveFaultEnd(owner, due.ends, due.command);
-  return "command" in found ? { ...due, command: found.command } : undefined;
+function resolveEnd({ state, clusters }: ShardedWorld, dueCommand: InternalCommand): InternalCommand | undefined {
+  if (dueCommand.ends === undefined) return dueCommand;
+  const owner = dueCommand.shard === undefined ? state : present(clusters[dueCommand.shard], "a shard");
+  const resolved = resolveFaultEnd(owner, dueCommand.ends, dueCommand.command);
+  return "command" in resolved ? { ...dueCommand, command: resolved.command } : undefined;
 }
 
 export function nextRandomFaultAt({ randomFaults: { nextAt, pending } }: ShardedState): Micros {
@@ -75,13 +75,13 @@ export function nextRandomFaultAt({ randomFaults: { nextAt, pending } }: Sharded
 /** Does one piece of the work that is due at {@link nextRandomFaultAt}. An old fault ends before the next is drawn. */
 export function continueRandomFaults(sharded: ShardedWorld): readonly ShardLifecycle[] {
   const { randomFaults, now } = sharded.state;
-  const [due, ...rest] = randomFaults.pending;
-  if (due === undefined || due.at > now) {
+  const [dueCommand, ...laterCommands] = randomFaults.pending;
+  if (dueCommand === undefined || dueCommand.at > now) {
     drawTarget(sharded, present(randomFaults.plan, "a plan for random faults"));
     return [];
   }
-  randomFaults.pending = rest;
-  const next = resolveEnd(sharded, due);
+  randomFaults.pending = laterCommands;
+  const next = resolveEnd(sharded, dueCommand);
   if (next === undefined || !isPossible(sharded, next)) return [];
   recordCrashDuringRestart(sharded.state, next.command, next.starts);
   randomFaults.recent = [...randomFaults.recent.slice(1 - MAX_MARKED_COMMANDS), { ...next, at: now, isRandom: true }];

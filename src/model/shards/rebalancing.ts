@@ -25,7 +25,7 @@ export function applyToMachines(
   sharded: ShardedWorld,
   command: Command,
   numbers: FaultIds,
-  by?: CommandSource,
+  source?: CommandSource,
 ): readonly ShardLifecycle[] {
   const { state } = sharded;
   if (command.kind === "addMachine") {
@@ -38,26 +38,26 @@ export function applyToMachines(
     return planRebalancing(sharded);
   }
   recordOnMachines(state, command, numbers);
-  if (state.controllerGroup) recordMemberFault(state.controllerGroup, command, state.now, by);
+  if (state.controllerGroup) recordMemberFault(state.controllerGroup, command, state.now, source);
   // Only a change in which machines can reach each other changes which moves are possible.
   if (!hasEffect(command, "stop", "start", "disconnect", "reconnect")) return [];
   // Poll now, so that a removed replica shuts down before it can send anything over a healed link.
   if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
-  const struck = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;
-  const stopped = state.moves.filter(({ from, to }) => from === struck || to === struck);
-  const orders = stopped.flatMap((move) => cancelMove(sharded, move, move.to === struck));
-  return [...orders, ...planRebalancing(sharded)];
+  const failedMachine = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;
+  const interruptedMoves = state.moves.filter(({ from, to }) => from === failedMachine || to === failedMachine);
+  const lifecycleRequests = interruptedMoves.flatMap((move) => cancelMove(sharded, move, move.to === failedMachine));
+  return [...lifecycleRequests, ...planRebalancing(sharded)];
 }
 
 /** Recomputes the target placement, and cancels the moves that it makes pointless. */
 export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[] {
   const { state } = sharded;
   const { moves, table } = state;
-  const aim = computeTargetPlacement(placementRulesOf(state), placementStateOf(sharded));
-  const wanted = table.map((places, shard) =>
-    places.map((machine, slot) => machinesOfShard(aim, shard)[slot] ?? machine),
+  const targetTable = computeTargetPlacement(placementRulesOf(state), placementStateOf(sharded));
+  const plannedTable = table.map((hosts, shard) =>
+    hosts.map((machine, slot) => machinesOfShard(targetTable, shard)[slot] ?? machine),
   );
-  state.wanted = deepEqual(wanted, table) ? table : wanted;
+  state.wanted = deepEqual(plannedTable, table) ? table : plannedTable;
   const isInVain = ({ shard, copy, to, phase }: Move) =>
     phase !== "stopped" && machinesOfShard(state.wanted, shard)[slotOf(copy)] !== to;
   return moves.filter(isInVain).flatMap((move) => cancelMove(sharded, move, false));
@@ -67,7 +67,7 @@ export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[
 export function cancelMove(sharded: ShardedWorld, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
   const { state, clusters } = sharded;
   const { shard, copy, from, phase } = move;
-  state.moves = state.moves.filter((one) => one !== move);
+  state.moves = state.moves.filter((candidate) => candidate !== move);
   reportMove(sharded, move, "calledOff");
   if (!startsAgain || phase !== "stopped" || machineOf(state, from)?.isUp !== true) return [];
   return [{ shard, orders: startMovedReplica(state, present(clusters[shard], "a shard"), shard, copy) }];
@@ -79,12 +79,12 @@ function listUnstartedMoves({
   wanted,
   moves,
 }: ShardedState): readonly Pick<ReplicaMove, "shard" | "copy" | "from" | "to">[] {
-  return table.flatMap((copies, shard) =>
-    copies.flatMap((from, slot) => {
-      const [copy, to] = [replicaId(slot + 1), machinesOfShard(wanted, shard)[slot] ?? from];
+  return table.flatMap((hosts, shard) =>
+    hosts.flatMap((from, slot) => {
+      const [replica, to] = [replicaId(slot + 1), machinesOfShard(wanted, shard)[slot] ?? from];
       if (from === undefined || to === undefined) return [];
-      const isUnderWay = moves.some((move) => move.shard === shard && move.copy === copy);
-      return to === from || isUnderWay ? [] : [{ shard, copy, from, to }];
+      const isUnderWay = moves.some((move) => move.shard === shard && move.copy === replica);
+      return to === from || isUnderWay ? [] : [{ shard, copy: replica, from, to }];
     }),
   );
 }
@@ -99,11 +99,11 @@ export function settleMachines(sharded: ShardedWorld): void {
   reviewSharedGroup(sharded);
   reviewAbsences(state);
   if (state.wanted === state.table) return;
-  for (const way of listUnstartedMoves(state)) {
-    const { shard, from, to } = way;
+  for (const route of listUnstartedMoves(state)) {
+    const { shard, from, to } = route;
     const isFree =
       !state.moves.some((move) => move.shard === shard) && !machinesOfShard(state.table, shard).includes(to);
-    if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(sharded, way);
+    if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(sharded, route);
   }
 }
 
@@ -120,17 +120,17 @@ export function nextMoveAt({ state, clusters }: ShardedWorld): Micros {
 /** Continues the moves that are due. Everything before this instant must have happened in every shard. */
 export function continueMoves(sharded: ShardedWorld): readonly ShardLifecycle[] {
   const { moves, now } = sharded.state;
-  const due = moves.filter(({ nextAt }) => nextAt <= now);
-  const orders = due.map((move) => ({ shard: move.shard, orders: continueMove(sharded, move) }));
+  const dueMoves = moves.filter(({ nextAt }) => nextAt <= now);
+  const lifecycleRequests = dueMoves.map((move) => ({ shard: move.shard, orders: continueMove(sharded, move) }));
   settleMachines(sharded);
-  return orders;
+  return lifecycleRequests;
 }
 
 /** All required moves, started or not, sorted by shard. */
 export function listPendingMoves(state: ShardedState): readonly ReplicaMove[] {
-  const begun = state.moves.map(({ shard, copy, from, to, phase, left, total }): ReplicaMove => {
+  const startedMoves = state.moves.map(({ shard, copy, from, to, phase, left, total }): ReplicaMove => {
     return { shard, copy, from, to, phase, done: total === 0 ? 1 : 1 - left / total };
   });
-  const others = listUnstartedMoves(state).map((way): ReplicaMove => ({ ...way, phase: "waits", done: 0 }));
-  return [...begun, ...others].sort((a, b) => a.shard - b.shard || a.copy - b.copy);
+  const waitingMoves = listUnstartedMoves(state).map((route): ReplicaMove => ({ ...route, phase: "waits", done: 0 }));
+  return [...startedMoves, ...waitingMoves].sort((a, b) => a.shard - b.shard || a.copy - b.copy);
 }

@@ -44,19 +44,19 @@ const DRAIN_DELAY = millis(60);
 const HashCode = { begun: 1, arrived: 2, calledOff: 3 } as const;
 
 /** Reports an event of a move to the run hash and to the observer. */
-export function reportMove(sharded: ShardedWorld, { shard, copy, from, to }: Move, what: MoveEvent["what"]): void {
+export function reportMove(sharded: ShardedWorld, { shard, copy, from, to }: Move, stage: MoveEvent["what"]): void {
   const { hash, now: at } = sharded.state;
   feedInteger(hash, at);
-  for (const number of [HashCode[what], shard, copy, from, to]) feedUint32(hash, number);
-  const news: MoveEvent = { at, what, shard, copy, from, to };
-  if (what === "arrived") sharded.state.arrived.push(news);
-  sharded.onMove?.(news);
+  for (const number of [HashCode[stage], shard, copy, from, to]) feedUint32(hash, number);
+  const event: MoveEvent = { at, what: stage, shard, copy, from, to };
+  if (stage === "arrived") sharded.state.arrived.push(event);
+  sharded.onMove?.(event);
 }
 
 /** Starts moving a replica to another machine. */
-export function beginMove(sharded: ShardedWorld, way: Pick<ReplicaMove, "shard" | "copy" | "from" | "to">): void {
+export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard" | "copy" | "from" | "to">): void {
   const { state, clusters } = sharded;
-  const { shard, copy, from, to } = way;
+  const { shard, copy, from, to } = route;
   state.movesBegun += 1;
   // Each move has its own random streams.
   const seed = nextUint32(rngStream(state.config.seed, Stream.move, state.movesBegun));
@@ -89,7 +89,7 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
   move.left -= move.underWay ?? 0;
   move.underWay = undefined;
   move.isWaiting = false;
-  if (!canTransfer(state, move)) return look(state, move);
+  if (!canTransfer(state, move)) return scheduleCheck(state, move);
   if (move.phase === "stopped")
     return isThere ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.left);
   const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
@@ -103,14 +103,14 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
   // A transfer and a restart both need the controller. A transfer that cannot finish would only hold up writes.
   if (lacksController(cluster, move.copy) || isCutOffFromController(state, move.to)) {
     move.phase = "ready";
-    return look(state, move);
+    return scheduleCheck(state, move);
   }
   // A shard's only replica cannot transfer leadership, and has nobody to wait for.
   if (cluster.members.length > 1) {
     if (liveLeader(cluster)?.id === move.copy) {
       move.phase = "handsOver";
       handOver(sharded, cluster, move);
-      return look(state, move);
+      return scheduleCheck(state, move);
     }
     if (move.phase === "handsOver") {
       move.phase = "ready";
@@ -118,7 +118,7 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
       return [];
     }
     move.phase = "ready";
-    if (!haveOthersCaughtUp(cluster, move)) return look(state, move);
+    if (!haveOthersCaughtUp(cluster, move)) return scheduleCheck(state, move);
   }
   return stopForMove(state, cluster, move);
 }
@@ -133,9 +133,9 @@ function canTransfer(state: ShardedState, { from, to }: Move): boolean {
 }
 
 /** Makes a move wait, and schedules its next check. */
-function look({ now }: ShardedState, move: Move): readonly LifecycleRequest[] {
-  const look = later(POLL_INTERVAL, micros(Math.floor(between(move.waitsFrom, now) / 8)));
-  move.nextAt = after(now, earlier(look, MAX_POLL_INTERVAL));
+function scheduleCheck({ now }: ShardedState, move: Move): readonly LifecycleRequest[] {
+  const checkDelay = later(POLL_INTERVAL, micros(Math.floor(between(move.waitsFrom, now) / 8)));
+  move.nextAt = after(now, earlier(checkDelay, MAX_POLL_INTERVAL));
   move.isWaiting = true;
   return [];
 }
@@ -161,17 +161,17 @@ function bytesOfItems({ workload: { catalogue } }: ShardedState, items: number):
 function sendWindow(state: ShardedState, move: Move): readonly LifecycleRequest[] {
   const chunk = bytesOfItems(state, SMALL_CHUNK);
   const bytes = Math.min(move.left, move.window * chunk);
-  let [sent, arrived, end] = [0, 0, state.now];
+  let [sentCount, arrivedCount, end] = [0, 0, state.now];
   do {
-    const part = Math.min(chunk, bytes - sent);
+    const part = Math.min(chunk, bytes - sentCount);
     sendChunk(state, move, part);
-    if (arrived === sent) arrived += move.underWay ?? 0;
-    sent += part;
+    if (arrivedCount === sentCount) arrivedCount += move.underWay ?? 0;
+    sentCount += part;
     end = later(end, move.nextAt);
-  } while (sent < bytes);
-  move.window = arrived === bytes ? Math.min(2 * move.window, CHUNKS_AT_ONCE.most) : CHUNKS_AT_ONCE.first;
-  move.isCopied = arrived === move.left;
-  move.underWay = arrived;
+  } while (sentCount < bytes);
+  move.window = arrivedCount === bytes ? Math.min(2 * move.window, CHUNKS_AT_ONCE.most) : CHUNKS_AT_ONCE.first;
+  move.isCopied = arrivedCount === move.left;
+  move.underWay = arrivedCount;
   move.nextAt = end;
   return [];
 }
@@ -181,17 +181,17 @@ function sendChunk({ now, config }: ShardedState, move: Move, bytes: number): re
   const { network, cluster } = config;
   const { from, to } = move;
   const { minimumLatency } = network;
-  const there = transmit(move.there, qualityOf(network, from, to), minimumLatency, {
+  const outbound = transmit(move.there, qualityOf(network, from, to), minimumLatency, {
     ...{ at: now, messageClass: "request", bytes: HEADER_BYTES + bytes },
   });
-  const back = transmit(move.back, qualityOf(network, to, from), minimumLatency, {
-    ...{ at: there.arriveAt, messageClass: "reply", bytes: HEADER_BYTES },
+  const reply = transmit(move.back, qualityOf(network, to, from), minimumLatency, {
+    ...{ at: outbound.arriveAt, messageClass: "reply", bytes: HEADER_BYTES },
   });
   move.waitsFrom = now;
-  const isLost = there.lost || (back.lost && move.phase !== "stopped");
+  const isLost = outbound.lost || (reply.lost && move.phase !== "stopped");
   move.underWay = isLost ? undefined : bytes;
   // The last chunk needs no reply, because the replica starts when that chunk arrives.
-  const end: Micros = move.phase === "stopped" ? there.arriveAt : back.arriveAt;
+  const end: Micros = move.phase === "stopped" ? outbound.arriveAt : reply.arriveAt;
   move.nextAt = isLost ? later(end, after(now, cluster.heartbeatInterval)) : end;
   return [];
 }
@@ -204,28 +204,31 @@ function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): voi
   const { state } = sharded;
   const { shard, copy, asked } = move;
   if (memberOf(cluster, copy).status.handsOverTo !== undefined) return;
-  const leads = leaderMachinesOf(sharded);
-  const ranked = votersIn(cluster)
+  const leaderMachines = leaderMachinesOf(sharded);
+  const rankedVoters = votersIn(cluster)
     .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused && !lacksController(cluster, id))
     .filter(({ id }) => !isDisconnected(cluster.network, copy, id) && !isDisconnected(cluster.network, id, copy))
     .map(({ id }) => {
       const machine = present(machinesOfShard(state.table, shard)[slotOf(id)], "a copy's machine");
       const isLeaving = machineOf(state, machine)?.isLeaving === true;
-      const burden = leads.filter((one) => one === machine).length + (isLeaving ? leads.length : 0);
-      return { id, machine, burden };
+      const leaderLoad =
+        leaderMachines.filter((leaderMachine) => leaderMachine === machine).length +
+        (isLeaving ? leaderMachines.length : 0);
+      return { id, machine, burden: leaderLoad };
     })
     .sort((a, b) => a.burden - b.burden || a.machine - b.machine);
-  const untried = ranked.find(({ id }) => !asked.includes(id));
-  const next = (untried ?? ranked[0])?.id;
+  const untriedVoter = rankedVoters.find(({ id }) => !asked.includes(id));
+  const next = (untriedVoter ?? rankedVoters[0])?.id;
   if (next === undefined) return;
-  move.asked = untried === undefined ? [next] : [...asked, next];
+  move.asked = untriedVoter === undefined ? [next] : [...asked, next];
   executeCommand(cluster, { kind: "transfer", replicaId: next }, { by: "move" });
 }
 
 /** True if the other replicas are up, and have everything that was committed when this replica was ready to stop. */
 function haveOthersCaughtUp(cluster: ClusterState, move: Move): boolean {
-  const others = votersIn(cluster).filter(({ id }) => id !== move.copy);
-  if (others.some(({ alive, conditions, status }) => !alive || conditions.paused || status.quarantined)) return false;
+  const otherVoters = votersIn(cluster).filter(({ id }) => id !== move.copy);
+  if (otherVoters.some(({ alive, conditions, status }) => !alive || conditions.paused || status.quarantined))
+    return false;
   if (cluster.controller !== undefined && wouldLoseQuorum(cluster, [move.copy])) return false;
   return CATCH_UP_CHECKS[kindOfCluster(cluster.config.cluster)](cluster, move);
 }
@@ -258,10 +261,10 @@ function stopForMove(state: ShardedState, cluster: ClusterState, move: Move): re
 function completeMove(sharded: ShardedWorld, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
   const { state } = sharded;
   const { shard, copy, to } = move;
-  state.table = state.table.map((copies, at) =>
-    at === shard ? copies.map((machine, slot) => (slot === slotOf(copy) ? to : machine)) : copies,
+  state.table = state.table.map((hosts, index) =>
+    index === shard ? hosts.map((machine, slot) => (slot === slotOf(copy) ? to : machine)) : hosts,
   );
-  state.moves = state.moves.filter((one) => one !== move);
+  state.moves = state.moves.filter((candidate) => candidate !== move);
   reportMove(sharded, move, "arrived");
   syncShardNetwork(state, shard, cluster);
   return startMovedReplica(state, cluster, shard, copy);
@@ -269,9 +272,9 @@ function completeMove(sharded: ShardedWorld, cluster: ClusterState, move: Move):
 
 /** Updates a shard's links and partitions to match the machines that host its replicas. */
 export function syncShardNetwork(state: ShardedState, shard: number, cluster: ClusterState): void {
-  const copies = machinesOfShard(state.table, shard);
-  cluster.config = { ...cluster.config, network: networkForShard(copies, state.config) };
-  replaceDisconnections(cluster.network, disconnectionsForShard(copies, state.network, cluster.network));
+  const hosts = machinesOfShard(state.table, shard);
+  cluster.config = { ...cluster.config, network: networkForShard(hosts, state.config) };
+  replaceDisconnections(cluster.network, disconnectionsForShard(hosts, state.network, cluster.network));
   dropPartitionedMessages(cluster);
   cluster.monitor?.configured(cluster);
 }
@@ -281,24 +284,29 @@ export function startMovedReplica(
   state: ShardedState,
   cluster: ClusterState,
   shard: number,
-  copy: ReplicaId,
+  replica: ReplicaId,
 ): readonly LifecycleRequest[] {
-  inheritMachineFaults(state, cluster, shard, copy);
-  return executeCommand(cluster, { kind: "restart", replicaId: copy }, { by: "move" });
+  inheritMachineFaults(state, cluster, shard, replica);
+  return executeCommand(cluster, { kind: "restart", replicaId: replica }, { by: "move" });
 }
 
 /** Applies a machine's faults to a replica that is about to start on it. */
-export function inheritMachineFaults(state: ShardedState, cluster: ClusterState, shard: number, copy: ReplicaId): void {
+export function inheritMachineFaults(
+  state: ShardedState,
+  cluster: ClusterState,
+  shard: number,
+  replica: ReplicaId,
+): void {
   const machine = present(
-    machineOf(state, present(machinesOfShard(state.table, shard)[slotOf(copy)], "a copy's machine")),
+    machineOf(state, present(machinesOfShard(state.table, shard)[slotOf(replica)], "a copy's machine")),
     "a machine",
   );
-  const member = memberOf(cluster, copy);
-  const paused = isPaused(machine, state.now);
-  member.conditions = { ...machine.conditions, paused, ...pickOwnConditions(member.conditions) };
+  const member = memberOf(cluster, replica);
+  const startsPaused = isPaused(machine, state.now);
+  member.conditions = { ...machine.conditions, paused: startsPaused, ...pickOwnConditions(member.conditions) };
   member.lying = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
-  if (paused && machine.pausedUntil < NEVER) {
-    const resuming = { command: { kind: "resume", replicaId: copy }, by: "time" } as const;
-    scheduleCommand(cluster, between(state.now, machine.pausedUntil), resuming);
+  if (startsPaused && machine.pausedUntil < NEVER) {
+    const resumeCommand = { command: { kind: "resume", replicaId: replica }, by: "time" } as const;
+    scheduleCommand(cluster, between(state.now, machine.pausedUntil), resumeCommand);
   }
 }

@@ -41,10 +41,11 @@ export function createRouting(seed: number): RoutingState {
 }
 
 /** Records what an answer told `client` about `machine`. Answers of several shards may be recorded in any order. */
-export function recordWork({ told }: RoutingState, client: ClientId, machine: MachineId, news: LoadReport): void {
+export function recordWork({ told }: RoutingState, client: ClientId, machine: MachineId, report: LoadReport): void {
   const key = linkKey(client, machine);
   const last = told.get(key);
-  if (last === undefined || news.at > last.at || (news.at === last.at && news.shard >= last.shard)) told.set(key, news);
+  if (last === undefined || report.at > last.at || (report.at === last.at && report.shard >= last.shard))
+    told.set(key, report);
 }
 
 /**
@@ -56,13 +57,13 @@ function responsiveReplicas(
   now: Micros,
   { askAgainAfter }: WorkloadConfig,
 ): readonly ReplicaId[] {
-  return replicaIds(known.length).filter((copy) => {
-    const { until, silences, isVoter, isDown } = present(known[slotOf(copy)], "a copy that the client knows");
+  return replicaIds(known.length).filter((replica) => {
+    const { until, silences, isVoter, isDown } = present(known[slotOf(replica)], "a copy that the client knows");
     if (until > now || !isVoter || isDown) return false;
     const isDoubtful = silences > 0;
     if (isDoubtful && askAgainAfter > 0 && inHand.credit < READS_PER_HEDGE) return false;
     return !open.some(({ ask, awaiting, target, sentAt }) => {
-      if (ask.kind === "write" || !awaiting || target !== copy) return false;
+      if (ask.kind === "write" || !awaiting || target !== replica) return false;
       return isDoubtful || (askAgainAfter > 0 && after(sentAt, askAgainAfter) <= now);
     });
   });
@@ -70,21 +71,21 @@ function responsiveReplicas(
 
 /** The number of the client's open requests at each machine. */
 function countOpenByMachine({ state: { router, table } }: RoutingContext, client: ClientId): Map<MachineId, number> {
-  const open = new Map<MachineId, number>();
+  const openByMachine = new Map<MachineId, number>();
   for (const question of router.open) {
     if (question.client !== client) continue;
     for (const { shard, outcome, asked } of question.parts) {
       const last = outcome === "open" ? asked.at(-1) : undefined;
       const machine = last && machinesOfShard(table, shard)[slotOf(last.copy)];
-      if (machine !== undefined) open.set(machine, (open.get(machine) ?? 0) + 1);
+      if (machine !== undefined) openByMachine.set(machine, (openByMachine.get(machine) ?? 0) + 1);
     }
   }
-  return open;
+  return openByMachine;
 }
 
 /** Estimates a machine's queueing delay from the rest of its last reported delay and the client's open requests. */
-function expectedWait(last: LoadReport | undefined, open: number, now: Micros): number {
-  return last === undefined ? 0 : Math.max(0, last.waited - between(last.at, now)) + open * last.took;
+function expectedWait(last: LoadReport | undefined, openCount: number, now: Micros): number {
+  return last === undefined ? 0 : Math.max(0, last.waited - between(last.at, now)) + openCount * last.took;
 }
 
 /** Chooses a replica in each of `shards` for the client's next read or search. */
@@ -96,28 +97,28 @@ export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: re
     routing: { rng, told },
   } = sharded.state;
   const { routing } = config.shards;
-  const open = routing === "leastBusy" ? countOpenByMachine(sharded, id) : new Map<MachineId, number>();
+  const openByMachine = routing === "leastBusy" ? countOpenByMachine(sharded, id) : new Map<MachineId, number>();
   for (const shard of shards) {
     const client = present(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
     const { home, readsAt = home } = client;
     const prompt = routing === "next" ? [] : responsiveReplicas(client, now, config.workload);
-    const copies = prompt.filter((copy) => machinesOfShard(table, shard)[slotOf(copy)] !== undefined);
-    if (routing === "nearest" && !copies.includes(home)) {
-      client.readsAt = copies.find((copy) => copy > readsAt) ?? copies[0];
+    const replicas = prompt.filter((replica) => machinesOfShard(table, shard)[slotOf(replica)] !== undefined);
+    if (routing === "nearest" && !replicas.includes(home)) {
+      client.readsAt = replicas.find((replica) => replica > readsAt) ?? replicas[0];
     } else if (routing === "random") {
-      client.readsAt = copies[nextBelow(rng, copies.length)];
+      client.readsAt = replicas[nextBelow(rng, replicas.length)];
     } else if (routing === "leastBusy") {
-      const waits = copies.map((copy) => {
-        const machine = present(machinesOfShard(table, shard)[slotOf(copy)], "a copy's machine");
-        const wait = expectedWait(told.get(linkKey(id, machine)), open.get(machine) ?? 0, now);
-        return { copy, machine, wait };
+      const waits = replicas.map((replica) => {
+        const machine = present(machinesOfShard(table, shard)[slotOf(replica)], "a copy's machine");
+        const wait = expectedWait(told.get(linkKey(id, machine)), openByMachine.get(machine) ?? 0, now);
+        return { copy: replica, machine, wait };
       });
       // Of machines that are equally busy, the nearest one is asked.
-      const [best] = waits.sort((a, b) => a.wait - b.wait || Number(b.copy === home) - Number(a.copy === home));
-      client.readsAt = best?.copy;
-      if (best !== undefined) open.set(best.machine, (open.get(best.machine) ?? 0) + 1);
+      const [fastest] = waits.sort((a, b) => a.wait - b.wait || Number(b.copy === home) - Number(a.copy === home));
+      client.readsAt = fastest?.copy;
+      if (fastest !== undefined) openByMachine.set(fastest.machine, (openByMachine.get(fastest.machine) ?? 0) + 1);
     } else client.readsAt = undefined;
   }
 }

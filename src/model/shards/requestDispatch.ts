@@ -39,28 +39,28 @@ export function dispatchNextRequest(world: DispatchWorld): ScatterRequest {
   if (ask.kind === "read") chooseReplicas(world, client, shards);
   const openElsewhere = countOpenInOtherShards(router, client, shards);
   const search = ask.kind === "read" && ask.question.kind === "search" ? ask.question : undefined;
-  const near = search && surveyShards(world, shards, search.query, search.k);
-  const omitted = search && listOmittedShards(world.state, client, at, shards);
-  for (const [place, shard] of shards.entries()) {
-    if (omitted?.includes(shard)) continue;
-    const openInOtherShards = openElsewhere[place] ?? 0;
+  const survey = search && surveyShards(world, shards, search.query, search.k);
+  const omittedShards = search && listOmittedShards(world.state, client, at, shards);
+  for (const [index, shard] of shards.entries()) {
+    if (omittedShards?.includes(shard)) continue;
+    const openInOtherShards = openElsewhere[index] ?? 0;
     enqueueClientInput(clusterOfShard(world, shard), client, { kind: "ask", ask, openInOtherShards }, at);
   }
-  const question = { client, askedAt: at, isRead: ask.kind === "read", k: search?.k, near };
+  const question = { client, askedAt: at, isRead: ask.kind === "read", k: search?.k, near: survey };
   const request = openScatterRequest(router, question, shards);
-  if (search && omitted) omitParts(world, request, omitted, search.query, search.k);
+  if (search && omittedShards) omitParts(world, request, omittedShards, search.query, search.k);
   return request;
 }
 
-/** Ends a search's parts in the `omitted` shards, and notes what they should have found. */
+/** Ends a search's parts in `omittedShards`, and notes what they should have found. */
 function omitParts(
   world: DispatchWorld,
   request: ScatterRequest,
-  omitted: readonly number[],
+  omittedShards: readonly number[],
   query: Embedding,
   k: number,
 ): void {
-  for (const shard of omitted) {
+  for (const shard of omittedShards) {
     const part = present(findPart(request, shard), "the part of an omitted shard");
     const { monitor } = clusterOfShard(world, shard);
     part.outcome = "omitted";
@@ -72,20 +72,20 @@ function omitParts(
 export function recordCommandedRequest(
   world: DispatchWorld,
   command: Command | SelectorCommand,
-  asked: readonly number[],
-  omitted: readonly number[],
+  queriedShards: readonly number[],
+  omittedShards: readonly number[],
 ): void {
-  const shards = [...asked, ...omitted].sort((a, b) => a - b);
+  const shards = [...queriedShards, ...omittedShards].sort((a, b) => a - b);
   const { router, now: askedAt } = world.state;
   if (command.kind === "write") pinItemToShard(world, command.draft);
   if (command.kind === "write" || command.kind === "search" || command.kind === "read") {
     const search = command.kind === "search" ? command : undefined;
     const query = search && embedUserVector(world.state, search.values);
-    const near = search && query && surveyShards(world, shards, query, search.k);
-    const question = { client: command.client, askedAt, isRead: command.kind !== "write", k: search?.k, near };
+    const survey = search && query && surveyShards(world, shards, query, search.k);
+    const question = { client: command.client, askedAt, isRead: command.kind !== "write", k: search?.k, near: survey };
     const request = openScatterRequest(router, { ...question, isCommanded: true }, shards);
     if (search && query) {
-      omitParts(world, request, omitted, query, search.k);
+      omitParts(world, request, omittedShards, query, search.k);
       world.state.commandedTruth = { number: request.number, best: findBestItems(world.clusters, query, search.k) };
     }
     recordRequestStart(world, request);

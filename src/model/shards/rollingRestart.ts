@@ -44,13 +44,13 @@ export function applyRestartCommand({ state, clusters }: ShardedWorld, command: 
   }
   if (command.kind !== "restartAll") return;
   const { kind: _, ...plan } = command;
-  const open = state.machines.map(({ id }) => id);
+  const pendingMachines = state.machines.map(({ id }) => id);
   const { now } = state;
   state.restarts = {
     plan,
     startedAt: now,
     harmBefore: countWriteHarm(clusters),
-    open,
+    open: pendingMachines,
     turn: [],
     stopped: [],
     phase: "catchesUp",
@@ -88,24 +88,27 @@ function remainingBatches(
   const { state } = sharded;
   const running = open.filter((id) => machineOf(state, id)?.isUp === true);
   const zoneAt = (id: MachineId) => (plan.byZone ? zoneOf(state.config.shards, id) : undefined);
-  const turns = running.map((id) => running.filter((one) => one === id || zoneAt(id)?.machines.includes(one)));
-  const leads = leaderMachinesOf(sharded);
-  const led = (turn: readonly MachineId[]) => leads.filter((lead) => lead !== undefined && turn.includes(lead)).length;
-  return plan.leaderLast ? turns.toSorted((a, b) => led(a) - led(b)) : turns;
+  const batches = running.map((id) =>
+    running.filter((leaderMachine) => leaderMachine === id || zoneAt(id)?.machines.includes(leaderMachine)),
+  );
+  const leaderMachines = leaderMachinesOf(sharded);
+  const countLeaders = (batch: readonly MachineId[]) =>
+    leaderMachines.filter((leaderMachine) => leaderMachine !== undefined && batch.includes(leaderMachine)).length;
+  return plan.leaderLast ? batches.toSorted((a, b) => countLeaders(a) - countLeaders(b)) : batches;
 }
 
-function votersOn(state: ShardedState, cluster: ClusterState, shard: number, turn: readonly MachineId[]): ReplicaId[] {
+function votersOn(state: ShardedState, cluster: ClusterState, shard: number, batch: readonly MachineId[]): ReplicaId[] {
   return committedMembers(cluster).voters.filter((id) =>
-    turn.some((one) => one === machinesOfShard(state.table, shard)[slotOf(id)]),
+    batch.some((leaderMachine) => leaderMachine === machinesOfShard(state.table, shard)[slotOf(id)]),
   );
 }
 
 /** True if every shard can spare these machines, now or, with `mayTransfer`, after a leadership transfer. */
-function canSpare({ state, clusters }: ShardedWorld, turn: readonly MachineId[], mayTransfer: boolean): boolean {
-  if (wouldLoseMajority(state.controllerView, turn)) return false;
+function canSpare({ state, clusters }: ShardedWorld, batch: readonly MachineId[], mayTransfer: boolean): boolean {
+  if (wouldLoseMajority(state.controllerView, batch)) return false;
   return clusters.every((cluster, shard) => {
-    const stopped = votersOn(state, cluster, shard, turn);
-    return !wouldLoseQuorum(cluster, stopped) || (mayTransfer && mustTransferFirst(cluster, stopped));
+    const stoppedVoters = votersOn(state, cluster, shard, batch);
+    return !wouldLoseQuorum(cluster, stoppedVoters) || (mayTransfer && mustTransferFirst(cluster, stoppedVoters));
   });
 }
 
@@ -115,34 +118,34 @@ function canSpare({ state, clusters }: ShardedWorld, turn: readonly MachineId[],
  */
 function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartState): boolean {
   const { state, clusters } = sharded;
-  const leads = leaderMachinesOf(sharded);
-  const asked = clusters.filter((cluster, shard) => {
-    const lead = leads[shard];
-    if (lead === undefined || !turn.includes(lead)) return false;
+  const leaderMachines = leaderMachinesOf(sharded);
+  const handoverShards = clusters.filter((cluster, shard) => {
+    const leaderMachine = leaderMachines[shard];
+    if (leaderMachine === undefined || !turn.includes(leaderMachine)) return false;
     const isRequired = plan.caughtUp && mustTransferFirst(cluster, votersOn(state, cluster, shard, turn));
     if (!plan.handOver && !isRequired) return false;
-    const able = committedMembers(cluster).voters.flatMap((replicaId) => {
+    const successors = committedMembers(cluster).voters.flatMap((replicaId) => {
       const machine = machinesOfShard(state.table, shard)[slotOf(replicaId)];
-      if (machine === undefined || turn.includes(machine) || !reaches(state, lead, machine)) return [];
+      if (machine === undefined || turn.includes(machine) || !reaches(state, leaderMachine, machine)) return [];
       if (cannotBeAppointed(cluster, replicaId)) return [];
       return [{ replicaId, isRestarted: !open.includes(machine) }];
     });
-    const next = able.find(({ isRestarted }) => isRestarted) ?? able[0];
+    const next = successors.find(({ isRestarted }) => isRestarted) ?? successors[0];
     if (next !== undefined) executeCommand(cluster, { kind: "transfer", replicaId: next.replicaId }, { by: "order" });
     return next !== undefined;
   });
-  return asked.length > 0;
+  return handoverShards.length > 0;
 }
 
 /** True once every voter on the machines that just restarted has caught up. */
 function haveCaughtUp({ state, clusters }: ShardedWorld, { turn, targets }: RollingRestartState): boolean {
-  const behind = clusters.filter((cluster, shard) => {
-    const own = votersOn(state, cluster, shard, turn);
+  const laggingShards = clusters.filter((cluster, shard) => {
+    const stoppedVoters = votersOn(state, cluster, shard, turn);
     const work = targets[shard] ?? { target: undefined };
     targets[shard] = work;
-    return !own.every((id) => hasCaughtUp(cluster, work, id));
+    return !stoppedVoters.every((id) => hasCaughtUp(cluster, work, id));
   });
-  return behind.length === 0;
+  return laggingShards.length === 0;
 }
 
 function endRestart(state: ShardedState, { startedAt, harmBefore, open, isCancelled }: RollingRestartState): void {
@@ -158,10 +161,10 @@ function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: Rolling
     phase === "spares"
       ? `stopping another machine would ${hasController(state.config.cluster) ? "stop writes to a shard" : "leave a shard without a quorum"}`
       : `${formatList(turn.map(machineName))} did not catch up`;
-  const late = describeAbandonedRestart(reason, open.map(machineName));
-  const told = { command: { kind: "restartAll", ...plan }, problem: late } as const;
-  onIgnored?.(told.command, told.problem);
-  for (const cluster of clusters) reportWorldEvent(cluster, state.now, { kind: "commandIgnored", ...told });
+  const abandonment = describeAbandonedRestart(reason, open.map(machineName));
+  const rejection = { command: { kind: "restartAll", ...plan }, problem: abandonment } as const;
+  onIgnored?.(rejection.command, rejection.problem);
+  for (const cluster of clusters) reportWorldEvent(cluster, state.now, { kind: "commandIgnored", ...rejection });
 }
 
 /** Starts the next batch unless the restart has to wait, and returns the time of the next step. */
@@ -169,21 +172,28 @@ function beginBatch(sharded: ShardedWorld, restarts: RollingRestartState): Micro
   const { state } = sharded;
   const { plan, open } = restarts;
   const { now } = state;
-  const turns = remainingBatches(sharded, restarts);
-  if (turns.length === 0) {
+  const batches = remainingBatches(sharded, restarts);
+  if (batches.length === 0) {
     endRestart(state, restarts);
     return now;
   }
   const awaitsHints = restarts.turn.length > 0 && isDraining(state.config.cluster, between(restarts.waitsFrom, now));
   const isBehind = awaitsHints || (plan.caughtUp && !haveCaughtUp(sharded, restarts));
   const hasTimedOut = between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT;
-  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || canSpare(sharded, one, !hasTimedOut));
-  if (turn === undefined) {
+  const batch = isBehind
+    ? undefined
+    : batches.find((candidate) => !plan.caughtUp || canSpare(sharded, candidate, !hasTimedOut));
+  if (batch === undefined) {
     if (!isBehind) Object.assign(restarts, { phase: "spares", turn: [] });
     if (hasTimedOut) abandon(sharded, restarts);
     return after(now, state.config.cluster.heartbeatInterval);
   }
-  Object.assign(restarts, { phase: "handsOver", turn, open: open.filter((id) => !turn.includes(id)), targets: [] });
+  Object.assign(restarts, {
+    phase: "handsOver",
+    turn: batch,
+    open: open.filter((id) => !batch.includes(id)),
+    targets: [],
+  });
   return handOver(sharded, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
 }
 
@@ -196,8 +206,8 @@ function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
   const isGuarded = plan.caughtUp && (cluster.rollingRestart === "safe" || hasController(cluster));
   if (phase === "handsOver" && isGuarded && !canSpare(sharded, turn, false)) {
     // Another machine failed during the handover, or a required transfer failed.
-    const open = restarts.isCancelled ? [] : [...turn, ...restarts.open];
-    Object.assign(restarts, { phase: "spares", turn: [], open });
+    const pendingMachines = restarts.isCancelled ? [] : [...turn, ...restarts.open];
+    Object.assign(restarts, { phase: "spares", turn: [], open: pendingMachines });
     // Repeated transfers count as waiting, so that the restart can time out.
     if (hasController(cluster)) return after(now, TRANSFER_RETRY_DELAY);
     restarts.waitsFrom = now;
@@ -214,9 +224,9 @@ function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
 
 /** Takes the step that is due, and returns the command for a machine that the sharded cluster gives now, if any. */
 export function advanceRollingRestart(sharded: ShardedWorld, restarts: RollingRestartState): Command | undefined {
-  const [command, ...more] = restarts.waiting;
+  const [command, ...laterCommands] = restarts.waiting;
   if (command === undefined) restarts.nextAt = advance(sharded, restarts);
-  else restarts.waiting = more;
+  else restarts.waiting = laterCommands;
   if (command?.kind === "crash" && machineOf(sharded.state, command.replicaId)?.isUp === true) {
     restarts.stopped = [...restarts.stopped, command.replicaId];
   }

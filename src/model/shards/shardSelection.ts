@@ -41,18 +41,18 @@ export function pinItemToShard(
   store: ShardSelectionState,
   draft: Pick<WriteDraft, "id"> & { readonly values?: Float32Array },
 ): void {
-  const home = draft.values && shardByFirstVector(store.homes, draft.id, draft.values, store.state.settled);
-  if (home !== undefined) store.state.settled.set(draft.id, home);
+  const homeShard = draft.values && shardByFirstVector(store.homes, draft.id, draft.values, store.state.settled);
+  if (homeShard !== undefined) store.state.settled.set(draft.id, homeShard);
 }
 
 /** The numbers of the shards that a client's request goes to: one for a read or write of an item, more for a search. */
-export function shardsForRequest(store: ShardSelectionState, ask: ClientRequest): readonly number[] {
-  if (ask.kind === "read") {
-    const { question } = ask;
+export function shardsForRequest(store: ShardSelectionState, request: ClientRequest): readonly number[] {
+  if (request.kind === "read") {
+    const { question } = request;
     if (question.kind === "search") return searchedShards(store, question.query.values);
     return [shardOfWrite(store, question.id)];
   }
-  const { operation } = ask;
+  const { operation } = request;
   return [shardOfWrite(store, operation.id, operation.kind === "put" ? operation.embedding.values : undefined)];
 }
 
@@ -62,17 +62,17 @@ export function shardsForRequest(store: ShardSelectionState, ask: ClientRequest)
  */
 export function surveyShards(
   { clusters, homes: { regions } }: { readonly clusters: readonly ClusterState[]; readonly homes: ShardingScheme },
-  asked: readonly number[],
+  queriedShards: readonly number[],
   query: Embedding,
   k: number,
 ): ShardSurvey | undefined {
   if (regions === undefined) return undefined;
   const truths = clusters.flatMap(({ monitor }) => (monitor instanceof RunMonitor ? [monitor.truth] : []));
   if (truths.length < clusters.length) return undefined;
-  const unasked = truths.flatMap((truth, shard) =>
-    asked.includes(shard) ? [] : [{ shard, best: bestOfTruth(truth, query, k) }],
+  const unqueriedShards = truths.flatMap((truth, shard) =>
+    queriedShards.includes(shard) ? [] : [{ shard, best: bestOfTruth(truth, query, k) }],
   );
   // Count acknowledged items, because a replica's reported count depends on when its host refreshes the status.
   const items = truths.map((truth) => [...listAcknowledgedItems(truth)].length);
-  return { order: shardsByDistance(regions.centres, query.values), items, unasked };
+  return { order: shardsByDistance(regions.centres, query.values), items, unasked: unqueriedShards };
 }

@@ -72,47 +72,48 @@ export function validateShardedCommand(
 /** Sends a command to the shards that it concerns, and applies the part that belongs to the whole cluster. */
 export function applyShardedCommand(world: CommandWorld, next: NextCommand): readonly ShardLifecycle[] {
   const { state } = world;
-  const { script, original: _, ...taken } = next;
-  const { shard, starts, ends } = taken;
+  const { script, original: _, ...timedCommand } = next;
+  const { shard, starts, ends } = timedCommand;
   const command = resolveZoneCommand(state, next);
   if (command === undefined) state.skippedCommands.add(state.commands.length);
-  state.commands.push({ at: state.now, ...taken });
+  state.commands.push({ at: state.now, ...timedCommand });
   if (command === undefined) return [];
-  const ended = ends === undefined || shard !== undefined ? undefined : resolveFaultEnd(state, ends, command);
-  if (ended !== undefined && "problem" in ended) return ignoreCommand(world, command, ended.problem);
-  const isOpen = (one: Command) => validateShardedCommand(world, one) === undefined;
-  const found = ended?.command ?? (shard === undefined ? resolveMachineTarget(world, command, isOpen) : command);
-  const endsCut = ends !== undefined && (found.kind === "heal" || found.kind === "restore");
+  const faultEnd = ends === undefined || shard !== undefined ? undefined : resolveFaultEnd(state, ends, command);
+  if (faultEnd !== undefined && "problem" in faultEnd) return ignoreCommand(world, command, faultEnd.problem);
+  const isOpen = (candidate: Command) => validateShardedCommand(world, candidate) === undefined;
+  const resolved = faultEnd?.command ?? (shard === undefined ? resolveMachineTarget(world, command, isOpen) : command);
+  const endsPartition = ends !== undefined && (resolved.kind === "heal" || resolved.kind === "restore");
   // Skip the shards that this partition never affected.
-  const isEnded = (at: number) => endsCut && !hasDisconnection(clusterOfShard(world, at).network, ends);
-  const omitted =
-    found.kind === "search" && shard === undefined
-      ? listOmittedShards(state, found.client, state.now, searchedShards(world, found.values))
+  const isEnded = (shardIndex: number) =>
+    endsPartition && !hasDisconnection(clusterOfShard(world, shardIndex).network, ends);
+  const omittedShards =
+    resolved.kind === "search" && shard === undefined
+      ? listOmittedShards(state, resolved.client, state.now, searchedShards(world, resolved.values))
       : [];
-  const given = commandsByShard(world, found, shard).map((own, at) =>
-    isEnded(at) || omitted.includes(at) ? undefined : own,
+  const shardCommands = commandsByShard(world, resolved, shard).map((shardCommand, index) =>
+    isEnded(index) || omittedShards.includes(index) ? undefined : shardCommand,
   );
-  const isHeard = given.some((own) => own !== undefined);
-  const moved = shard === undefined ? applyAtClusterLevel(world, found, isHeard, next) : [];
-  if (found.kind === "search") chooseReplicas(world, found.client, searchedShards(world, found.values));
-  const asked: number[] = [];
-  const orders = given.flatMap((own, at): readonly ShardLifecycle[] => {
-    if (own === undefined) return [];
-    const cluster = clusterOfShard(world, at);
-    const before = cluster.madeBy[OPERATOR] ?? 0;
+  const isHeard = shardCommands.some((shardCommand) => shardCommand !== undefined);
+  const machineRequests = shard === undefined ? applyAtClusterLevel(world, resolved, isHeard, next) : [];
+  if (resolved.kind === "search") chooseReplicas(world, resolved.client, searchedShards(world, resolved.values));
+  const queriedShards: number[] = [];
+  const lifecycleRequests = shardCommands.flatMap((shardCommand, index): readonly ShardLifecycle[] => {
+    if (shardCommand === undefined) return [];
+    const cluster = clusterOfShard(world, index);
+    const previousCount = cluster.madeBy[OPERATOR] ?? 0;
     const lifecycles = applyCommand(cluster, {
-      command: own,
+      command: shardCommand,
       ...(script && { script }),
       starts,
-      ends: endsCut || shard !== undefined ? ends : undefined,
+      ends: endsPartition || shard !== undefined ? ends : undefined,
     });
-    if ((cluster.madeBy[OPERATOR] ?? 0) > before) asked.push(at);
-    return [{ shard: at, orders: lifecycles }];
+    if ((cluster.madeBy[OPERATOR] ?? 0) > previousCount) queriedShards.push(index);
+    return [{ shard: index, orders: lifecycles }];
   });
-  if (asked.length > 0) recordCommandedRequest(world, found, asked, omitted);
+  if (queriedShards.length > 0) recordCommandedRequest(world, resolved, queriedShards, omittedShards);
   checkWaitingSoon(state);
   settleMachines(world);
-  return [...moved, ...orders];
+  return [...machineRequests, ...lifecycleRequests];
 }
 
 /**
@@ -137,13 +138,13 @@ function applyAtClusterLevel(
     feedInteger(hash, now);
     feedCommand(hash, command);
   }
-  const tell = (fact: Parameters<typeof reportWorldEvent>[2]) => {
+  const report = (fact: Parameters<typeof reportWorldEvent>[2]) => {
     if (!isHeard) for (const cluster of world.clusters) reportWorldEvent(cluster, now, fact);
   };
   if (command.kind === "leftOut") {
     const { step } = command;
     if (partsOf(step).length === 0) {
-      tell({ kind: "stepLeftOut", command, holds: lastSetting(commands, settingNames(step)) });
+      report({ kind: "stepLeftOut", command, holds: lastSetting(commands, settingNames(step)) });
     }
     return [];
   }
@@ -156,7 +157,7 @@ function applyAtClusterLevel(
   }
   if (crashWarning === undefined) recordRedundantFault(world.state, command, next.starts);
   world.onIgnored?.(command, problem);
-  tell({ kind: "commandIgnored", command, problem });
+  report({ kind: "commandIgnored", command, problem });
   return [];
 }
 
@@ -180,7 +181,9 @@ function applySetting(world: ShardedWorld, command: Command | SelectorCommand): 
   const step = command.kind === "leftOut" ? withoutUserSetParts(command.step, state.config, command.parts) : command;
   if (step === undefined || !isSetting(step)) return;
   if (
-    [explainUnsupportedCommand(state.config, step), ...listShardProblems(world, step)].some((one) => one !== undefined)
+    [explainUnsupportedCommand(state.config, step), ...listShardProblems(world, step)].some(
+      (problem) => problem !== undefined,
+    )
   )
     return;
   const changed = configAfterCommand(state.config, step);

@@ -54,18 +54,20 @@ function listMarkedCommands(
   { state }: ShardedCluster,
   inputs: readonly TimedCommand[],
 ): ShardedClusterFrame["commands"] {
-  const given = state.commands.flatMap((taken, at) =>
-    COMMANDS_WITHOUT_MARKER.has(taken.command.kind) || state.skippedCommands.has(at) ? [] : [inputs[at] ?? taken],
+  const markedCommands = state.commands.flatMap((timedCommand, index) =>
+    COMMANDS_WITHOUT_MARKER.has(timedCommand.command.kind) || state.skippedCommands.has(index)
+      ? []
+      : [inputs[index] ?? timedCommand],
   );
   const { recent } = state.randomFaults;
-  return recent.length === 0 ? given : [...given, ...recent].sort((a, b) => a.at - b.at);
+  return recent.length === 0 ? markedCommands : [...markedCommands, ...recent].sort((a, b) => a.at - b.at);
 }
 
 /** A machine can get a new replica of a shard after it has lost one. The lost replica is then called "old m2". */
 export function listReplicaNames({ table, healing }: ShardedCluster["state"], shard: number): readonly string[] {
   const lastHosts = machinesOfShard(table, shard).map((machine, slot) => {
     const id = replicaId(slot + 1);
-    const last = healing.rebuilt.findLast((one) => one.shard === shard && (one.lost === id || one.copy === id));
+    const last = healing.rebuilt.findLast((event) => event.shard === shard && (event.lost === id || event.copy === id));
     return machine ?? (last?.lost === id ? last.from : last?.to);
   });
   return lastHosts.map((host, slot) => {
@@ -82,10 +84,12 @@ function findUnrepaired(cluster: ClusterState): Pick<ShardFrame, "unrepaired"> {
   const delaysRepair = antiEntropy && repairDelay;
   if (peers === undefined || !(delaysRepair || hintInterval)) return {};
   const running = cluster.members.filter(({ alive }) => alive);
-  const behind = running.filter((one) => behindBy(peers, one, cluster.now).lag >= HINT_AFTER).map(({ id }) => id);
+  const laggingIds = running
+    .filter((member) => behindBy(peers, member, cluster.now).lag >= HINT_AFTER)
+    .map(({ id }) => id);
   const hasHints = (id: ReplicaId): boolean =>
     running.some(({ disk }) => disk.peerDisk?.hints.some(({ to }) => to === id));
-  return { unrepaired: delaysRepair ? behind : behind.filter(hasHints) };
+  return { unrepaired: delaysRepair ? laggingIds : laggingIds.filter(hasHints) };
 }
 
 /** The frame's part about one shard, and all verdicts on it. */
@@ -101,9 +105,12 @@ function shardFrame(
   const moves = state.arrived.filter((move) => move.shard === shard);
   const rename = (text: string, at: Micros = NEVER): string =>
     text && renameReplicas(text, (id) => nameReplicaAt({ names, moves }, id, at));
-  const verdicts = monitor
-    .judged(cluster, losses)
-    .map((one) => ({ ...one, shard, message: rename(one.message, one.at), withdrawnBy: rename(one.withdrawnBy) }));
+  const verdicts = monitor.judged(cluster, losses).map((verdict) => ({
+    ...verdict,
+    shard,
+    message: rename(verdict.message, verdict.at),
+    withdrawnBy: rename(verdict.withdrawnBy),
+  }));
   const frame = {
     copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
       machine: machines[slot],
@@ -152,18 +159,18 @@ function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verd
 /** The disconnected links of all machines, whether or not a shard uses them. */
 function listDisconnectedLinks({ clusters, state }: ShardedCluster): readonly DisconnectedLink[] {
   const { network, machines, config, controllerView } = state;
-  const cuts = withControllerLinks(state);
+  const effectiveNetwork = withControllerLinks(state);
   if (network.groups.length === 0 && network.linkCuts.length === 0) return [];
   const clients = (clusters[0]?.clients ?? []).map(({ id }) => id);
-  const all: readonly Address[] = [
+  const addresses: readonly Address[] = [
     ...machines.map(({ id }) => id),
     ...clients,
     // While no member runs the controller, its links carry nothing, but no fault has cut them.
     ...(hasController(config.cluster) && (!controllerView || controllerView.leader) ? [CONTROLLER] : []),
   ];
-  return all.flatMap((from) =>
-    all
-      .filter((to) => from !== to && (isReplica(from) || isReplica(to)) && isDisconnected(cuts, from, to))
+  return addresses.flatMap((from) =>
+    addresses
+      .filter((to) => from !== to && (isReplica(from) || isReplica(to)) && isDisconnected(effectiveNetwork, from, to))
       .map((to) => ({ from, to })),
   );
 }
@@ -173,23 +180,23 @@ function listDisconnectedLinks({ clusters, state }: ShardedCluster): readonly Di
  * queued messages are drawn at their machine.
  */
 function listShardMessages(cluster: ClusterState, playbackRate: number): readonly MessageFrame[] {
-  const waiting = new Set(
+  const waitingIds = new Set(
     cluster.queue
       .unordered()
-      .flatMap((one) => (one.kind === "message" && (one.arrivedAt ?? NEVER) < cluster.now ? [one.id] : [])),
+      .flatMap((input) => (input.kind === "message" && (input.arrivedAt ?? NEVER) < cluster.now ? [input.id] : [])),
   );
   return listVisibleMessages(cluster, monitorOf(cluster), playbackRate).filter(
-    ({ id, from, to }) => isReplica(from) && isReplica(to) && !waiting.has(id),
+    ({ id, from, to }) => isReplica(from) && isReplica(to) && !waitingIds.has(id),
   );
 }
 
 /**
- * The parts of a frame about the whole sharded cluster. `shown` is the number of the shard that the rest of it is
- * about.
+ * The parts of a frame about the whole sharded cluster. `selectedShard` is the number of the shard that the rest of it
+ * is about.
  */
 export function buildShardedFrame(
   sharded: ShardedCluster,
-  shown: number,
+  selectedShard: number,
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
 ): Pick<Frame, "virtualNow" | "runHash" | "config" | "verdicts" | "gameDay" | "shardFlights" | "sharded"> {
@@ -200,29 +207,37 @@ export function buildShardedFrame(
     runHash: sharded.hash(),
     // The frame shows the seed and the cluster of the run; each shard has its own, derived from them.
     config: {
-      ...present(sharded.clusters[shown], "the shard that is shown").config,
+      ...present(sharded.clusters[selectedShard], "the shard that is shown").config,
       seed: config.seed,
       cluster: config.cluster,
     },
-    verdicts: present(shards[shown], "the shard that is shown").verdicts,
+    verdicts: present(shards[selectedShard], "the shard that is shown").verdicts,
     gameDay: randomFaultsFrame(sharded.state.randomFaults),
     shardFlights: sharded.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
     sharded: {
       config: config.shards,
       runConfig: { ...config, shards: withoutAddedMachines(config.shards) },
-      shown,
+      shown: selectedShard,
       machines: machines.map((machine) => {
         const { id, processor, isUp, isLeaving, conditions } = machine;
-        const busy = getRecentUtilization(loadTotalsAt(processor, now, isUp));
+        const utilization = getRecentUtilization(loadTotalsAt(processor, now, isUp));
         const { slowFactor } = conditions;
-        const waiting = queueLengthAt(processor, now);
-        return { id, busy, waiting, isUp, isLeaving, isPaused: isPaused(machine, now), slowFactor };
+        const queueLength = queueLengthAt(processor, now);
+        return {
+          id,
+          busy: utilization,
+          waiting: queueLength,
+          isUp,
+          isLeaving,
+          isPaused: isPaused(machine, now),
+          slowFactor,
+        };
       }),
       lastMachine,
       moves: listPendingMoves(sharded.state),
       arrived: arrived.slice(),
-      missing: findMissingReplicas(sharded).map((one) =>
-        postponeUntilFailover(one, present(shards[one.shard], "a shard").frame),
+      missing: findMissingReplicas(sharded).map((replica) =>
+        postponeUntilFailover(replica, present(shards[replica.shard], "a shard").frame),
       ),
       rebuilds: sharded.state.healing.rebuilds,
       rebuilt: sharded.state.healing.rebuilt.slice(),

@@ -33,7 +33,7 @@ function createSearchGauge(
 
 function meanRecall(answers: readonly MergedAnswer[]): number | null {
   const recalls = answers.flatMap(({ recall }) => recall ?? []);
-  return recalls.length === 0 ? null : (recalls.reduce((sum, one) => sum + one, 0) / recalls.length) * 100;
+  return recalls.length === 0 ? null : (recalls.reduce((sum, recall) => sum + recall, 0) / recalls.length) * 100;
 }
 
 function slowest(answers: readonly MergedAnswer[]): number | null {
@@ -45,7 +45,7 @@ function slowest(answers: readonly MergedAnswer[]): number | null {
 function createMoveGauge({ state }: ShardedCluster): ShardedGauge {
   let first: typeof state.table | undefined;
   const now = () => {
-    first ??= state.table.map((copies) => [...copies]);
+    first ??= state.table.map((hosts) => [...hosts]);
     return countMovedReplicas(first, state.table);
   };
   return { now, read: now };
@@ -53,13 +53,13 @@ function createMoveGauge({ state }: ShardedCluster): ShardedGauge {
 
 /** Counts the replicas that modulo placement would move to get from the initial machines to the current machines. */
 function countModuloMoves({ state }: ShardedCluster): number {
-  const staying = state.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  const { before, after } = computeModuloPlacements(placementRulesOf(state), staying);
+  const remainingMachines = state.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const { before, after } = computeModuloPlacements(placementRulesOf(state), remainingMachines);
   return countMovedReplicas(before, after);
 }
 
-function shardedGauge(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGauge | undefined {
-  const { measure, span } = gauged;
+function shardedGauge(sharded: ShardedCluster, request: GaugeRequest): ShardedGauge | undefined {
+  const { measure, span } = request;
   switch (measure.of) {
     case "whole":
       return createSearchGauge(span, (answers) => answers.filter(({ outcome }) => outcome === "whole").length);
@@ -72,10 +72,10 @@ function shardedGauge(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGau
     case "unled":
       return { read: () => sharded.clusters.filter((cluster) => liveLeader(cluster) === undefined).length };
     case "stopped": {
-      const saved = sharded.clusters.map((cluster) =>
+      const writeGauges = sharded.clusters.map((cluster) =>
         createGauge(cluster, { measure: { of: "saved" }, span }, undefined),
       );
-      return { parts: saved, read: () => saved.filter((shard) => shard.read() === 0).length };
+      return { parts: writeGauges, read: () => writeGauges.filter((shard) => shard.read() === 0).length };
     }
     case "moves":
       return createMoveGauge(sharded);
@@ -86,22 +86,22 @@ function shardedGauge(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGau
   }
 }
 
-function sumOverShards(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGauge {
-  const parts = sharded.clusters.map((cluster) => createGauge(cluster, gauged, undefined));
+function sumOverShards(sharded: ShardedCluster, request: GaugeRequest): ShardedGauge {
+  const parts = sharded.clusters.map((cluster) => createGauge(cluster, request, undefined));
   return { parts, read: () => parts.reduce((sum, part) => sum + (part.read() ?? 0), 0) };
 }
 
-/** Starts a measurement for each element of `wanted`. Measures of a single cluster are added up over the shards. */
-export function shardedGauges(sharded: ShardedCluster, wanted: readonly GaugeRequest[]): readonly Gauge[] {
-  const own = wanted.map((one) => shardedGauge(sharded, one) ?? sumOverShards(sharded, one));
+/** Starts a measurement for each element of `requests`. Measures of a single cluster are added up over the shards. */
+export function shardedGauges(sharded: ShardedCluster, requests: readonly GaugeRequest[]): readonly Gauge[] {
+  const gauges = requests.map((request) => shardedGauge(sharded, request) ?? sumOverShards(sharded, request));
   for (const [shard, cluster] of sharded.clusters.entries()) {
-    const parts = own.flatMap(({ parts: all }) => all?.[shard] ?? []);
+    const parts = gauges.flatMap(({ parts: gaugeParts }) => gaugeParts?.[shard] ?? []);
     cluster.observer = combineObservers(parts.map(({ observer }) => observer));
   }
   sharded.onAnswer = (answer) => {
-    for (const gauge of own) gauge.answered?.(answer);
+    for (const gauge of gauges) gauge.answered?.(answer);
   };
-  return own.map((gauge) => ({
+  return gauges.map((gauge) => ({
     ...gauge,
     read: () => {
       sharded.settle();

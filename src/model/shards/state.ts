@@ -189,9 +189,9 @@ export interface ShardedWorld {
   readonly clusters: readonly ClusterState[];
   readonly homes: ShardingScheme;
   /** Called with every event of a move. */
-  readonly onMove?: ((news: MoveEvent) => void) | undefined;
+  readonly onMove?: ((event: MoveEvent) => void) | undefined;
   /** Called for each progress event of a replica's replacement. */
-  readonly onRebuild?: ((news: RebuildEvent) => void) | undefined;
+  readonly onRebuild?: ((event: RebuildEvent) => void) | undefined;
   /** Called with the reason when a command is ignored or abandoned. */
   readonly onIgnored?: ((command: Command, problem: CommandProblem) => void) | undefined;
 }
@@ -237,8 +237,8 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     arrived: [],
     healing: {
       nextAt: healingTime(config) === undefined ? NEVER : ZERO,
-      hearings: table.map((copies) => ({
-        heardAt: copies.map(() => ZERO),
+      hearings: table.map((hosts) => ({
+        heardAt: hosts.map(() => ZERO),
         term: undefined,
         inOfficeSince: undefined,
         silent: [],
@@ -274,12 +274,12 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
  */
 export function configOfShard(
   { config: { shards: _, ...config }, table, settled, workload: { catalogue } }: ShardedState,
-  homes: ShardingScheme,
+  scheme: ShardingScheme,
   shard: number,
 ): RunConfig {
   const { seed, cluster } = config;
-  const own = catalogue.filter(({ id }) => shardOfItem(homes, id, settled) === shard).length / catalogue.length;
-  const scanTime = cluster.scanTime === undefined ? {} : { scanTime: micros(cluster.scanTime * own) };
+  const itemShare = catalogue.filter(({ id }) => shardOfItem(scheme, id, settled) === shard).length / catalogue.length;
+  const scanTime = cluster.scanTime === undefined ? {} : { scanTime: micros(cluster.scanTime * itemShare) };
   const [ownSeed = seed] = shard === 0 ? [] : [nextUint32(rngStream(seed, Stream.shard, shard))];
   const first = table.length > 1 ? replicaId(1) : undefined;
   return {

@@ -13,10 +13,10 @@ function listMachines({ config }: MachinesState, zone: string): readonly Machine
 }
 
 function isMet(state: MachinesState, { machine, zone }: ZoneCondition): boolean {
-  const listed = listMachines(state, zone);
-  const current = listed.filter((id) => machineOf(state, id) !== undefined);
+  const zoneMachines = listMachines(state, zone);
+  const current = zoneMachines.filter((id) => machineOf(state, id) !== undefined);
   // A command for an empty zone goes ahead, so that it is reported as ignored instead of vanishing.
-  return (current.length > 0 ? current : listed).includes(machine);
+  return (current.length > 0 ? current : zoneMachines).includes(machine);
 }
 
 /** The command to run for the zones as they are now, or undefined if its machine is not in the zone. */
@@ -30,11 +30,13 @@ export function resolveZoneCommand(
       ? command
       : undefined;
   }
-  const met = ifInZone.filter((condition) => isMet(state, condition));
-  if (command.kind !== "partition") return met.length === ifInZone.length ? command : undefined;
-  const unplaced = met.filter(({ machine }) => !command.groups.some((group) => group.includes(machine)));
+  const metConditions = ifInZone.filter((condition) => isMet(state, condition));
+  if (command.kind !== "partition") return metConditions.length === ifInZone.length ? command : undefined;
+  const ungroupedConditions = metConditions.filter(
+    ({ machine }) => !command.groups.some((group) => group.includes(machine)),
+  );
   const findJoiners = (group: readonly Address[]): readonly MachineId[] =>
-    unplaced
+    ungroupedConditions
       .filter(({ zone }) => group.some((member) => member === listMachines(state, zone)[0]))
       .map(({ machine }) => machine);
   return { ...command, groups: command.groups.map((group) => [...group, ...findJoiners(group)]) };

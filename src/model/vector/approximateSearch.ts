@@ -24,7 +24,7 @@ export interface IndexedItems {
 }
 
 /** The complete graph; undefined if a search would keep every item as a candidate: exact search then costs no more. */
-function wholeGraph({ journal, index, items, owner }: IndexedItems, k: number): HnswGraph | undefined {
+function buildGraphUnlessExact({ journal, index, items, owner }: IndexedItems, k: number): HnswGraph | undefined {
   return searchBreadth(index, k) >= items.size
     ? undefined
     : advanceGraph(journal, index, Number.POSITIVE_INFINITY, owner);
@@ -44,15 +44,18 @@ function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (i
     // In a new layer, the search continues from the node at which the layer above ended.
     const from = visits[position - 1]?.node === node ? position - 1 : reachedFrom.get(node);
     for (const neighbour of checked) reachedFrom.set(neighbour.node, position);
-    const listed = checked.slice(0, linksLeft);
-    linksLeft -= listed.length;
+    const listedNodes = checked.slice(0, linksLeft);
+    linksLeft -= listedNodes.length;
     return {
       layer,
       id: item.id,
       score,
       isDead: !(graph.isNewest(node) && isLiving(item)),
       from,
-      checked: listed.map((neighbour) => ({ id: graph.insertion(neighbour.node).item.id, score: neighbour.score })),
+      checked: listedNodes.map((neighbour) => ({
+        id: graph.insertion(neighbour.node).item.id,
+        score: neighbour.score,
+      })),
     };
   });
 }
@@ -70,32 +73,32 @@ function listLowestLinks(graph: HnswGraph): SearchPath["graph"] {
 
 /** The path of a search for the `k` nearest items through the graph; undefined if the search is exact. */
 export function stepsOfSearch(
-  indexed: IndexedItems,
+  indexedItems: IndexedItems,
   query: Embedding,
   k: number,
 ): Omit<SearchPath, "replicaId"> | undefined {
-  const graph = wholeGraph(indexed, k);
+  const graph = buildGraphUnlessExact(indexedItems, k);
   if (graph === undefined) return undefined;
-  const { items, index } = indexed;
+  const { items, index } = indexedItems;
   const ef = searchBreadth(index, k);
   const isLiving = ({ id }: Item) => items.has(id);
   const visits: Visit[] = [];
   const { nodes, looked } = graph.search(query, ef, isLiving, visits);
   const steps = describeVisits(graph, visits, isLiving);
-  const found = inOrder(graph, nodes, k).map(({ item }) => item.id);
-  return { ef, layers: graph.layerSizes(), graph: listLowestLinks(graph), steps, looked, found };
+  const resultIds = inOrder(graph, nodes, k).map(({ item }) => item.id);
+  return { ef, layers: graph.layerSizes(), graph: listLowestLinks(graph), steps, looked, found: resultIds };
 }
 
 /** The items of the best `k` nodes, by score, then by id. */
 function inOrder(graph: HnswGraph, nodes: GraphAnswer["nodes"], k: number): ScoredItem[] {
-  const found = nodes.map(({ node, score }) => ({ item: graph.insertion(node).item, score }));
-  return found.sort((a, b) => (isBetter(a, b) ? -1 : 1)).slice(0, k);
+  const scoredItems = nodes.map(({ node, score }) => ({ item: graph.insertion(node).item, score }));
+  return scoredItems.sort((a, b) => (isBetter(a, b) ? -1 : 1)).slice(0, k);
 }
 
 /** The `k` nearest items that the index finds; it may miss some. Undefined if the search is exact. */
-export function approximateNearest(indexed: IndexedItems, query: Embedding, k: number): ScoredItem[] | undefined {
-  const graph = wholeGraph(indexed, k);
+export function approximateNearest(indexedItems: IndexedItems, query: Embedding, k: number): ScoredItem[] | undefined {
+  const graph = buildGraphUnlessExact(indexedItems, k);
   if (graph === undefined) return undefined;
-  const { nodes } = graph.search(query, searchBreadth(indexed.index, k), ({ id }) => indexed.items.has(id));
+  const { nodes } = graph.search(query, searchBreadth(indexedItems.index, k), ({ id }) => indexedItems.items.has(id));
   return inOrder(graph, nodes, k);
 }

@@ -38,9 +38,9 @@ class ScalarKernel implements Kernel {
 
   memory(length: number): Float32Array {
     if (this.#numbers.length < length) {
-      const grown = new Float32Array(length);
-      grown.set(this.#numbers);
-      this.#numbers = grown;
+      const grownNumbers = new Float32Array(length);
+      grownNumbers.set(this.#numbers);
+      this.#numbers = grownNumbers;
     }
     return this.#numbers;
   }
@@ -55,9 +55,9 @@ class ScalarKernel implements Kernel {
   dots(query: number, codes: number, stride: number, count: number, dots: number): void {
     const buffer = this.#numbers.buffer;
     const rows = new Int8Array(buffer, codes * BYTES);
-    const asked = new Int16Array(buffer, query * BYTES, stride);
+    const queryCodes = new Int16Array(buffer, query * BYTES, stride);
     const results = new Int32Array(buffer, dots * BYTES, count);
-    for (let row = 0; row < count; row += 1) results[row] = dotOf(asked, rows, row * stride);
+    for (let row = 0; row < count; row += 1) results[row] = dotOf(queryCodes, rows, row * stride);
   }
 }
 
@@ -108,14 +108,14 @@ export function scalarKernel(): Kernel {
 }
 
 /** The function that makes kernels in this thread. */
-let maker: KernelFactory = scalarKernel;
+let kernelFactory: KernelFactory = scalarKernel;
 
 /** Sets the function that makes all further kernels of this thread. */
-export function installKernels(make: KernelFactory): void {
-  maker = make;
+export function installKernels(factory: KernelFactory): void {
+  kernelFactory = factory;
 }
 
 /** A new kernel with its own memory, of the type that this thread uses. */
 export function createKernel(): Kernel {
-  return maker();
+  return kernelFactory();
 }

@@ -8,9 +8,9 @@ export function validateVector(values: Float32Array, dimension: number): string 
     return `The vector has ${values.length} numbers; this data set needs ${dimension}.`;
   }
   let squares = 0;
-  for (const [at, value] of values.entries()) {
-    if (Number.isNaN(value)) return `Number ${at + 1} of the vector is not a number (NaN).`;
-    if (!Number.isFinite(value)) return `Number ${at + 1} of the vector is infinite.`;
+  for (const [index, value] of values.entries()) {
+    if (Number.isNaN(value)) return `Number ${index + 1} of the vector is not a number (NaN).`;
+    if (!Number.isFinite(value)) return `Number ${index + 1} of the vector is infinite.`;
     squares += value * value;
   }
   if (squares === 0) return "The vector has length zero, so it has no direction to compare.";
@@ -46,13 +46,13 @@ export class EmbeddingTable {
 
   /** This thread's embedding with these values. The digest is computed again: a wrong bit then changes the run hash. */
   intern(values: Float32Array, model?: Embedding["model"]): Embedding {
-    const made = createEmbedding(values);
-    const fresh = model === undefined ? made : { ...made, model };
-    const key = `${fresh.digestHigh}:${fresh.digestLow}:${model ?? 1}`;
-    const known = this.#byDigest.get(key);
-    if (known !== undefined) return known;
+    const baseEmbedding = createEmbedding(values);
+    const newEmbedding = model === undefined ? baseEmbedding : { ...baseEmbedding, model };
+    const key = `${newEmbedding.digestHigh}:${newEmbedding.digestLow}:${model ?? 1}`;
+    const existing = this.#byDigest.get(key);
+    if (existing !== undefined) return existing;
     if (this.#byDigest.size >= EmbeddingTable.capacity) this.#byDigest.clear();
-    this.#byDigest.set(key, fresh);
-    return fresh;
+    this.#byDigest.set(key, newEmbedding);
+    return newEmbedding;
   }
 }

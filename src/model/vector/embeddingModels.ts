@@ -23,41 +23,41 @@ interface Exchange {
 const exchanges = new Map<number, Exchange>();
 
 function exchangeOf(dimension: number): Exchange {
-  const known = exchanges.get(dimension);
-  if (known !== undefined) return known;
+  const cached = exchanges.get(dimension);
+  if (cached !== undefined) return cached;
   // A fixed order of the positions, in which neighbouring numbers of the vector are far apart.
-  const order = Array.from({ length: dimension }, (_, at) => at);
-  order.sort((a, b) => rankOf(a) - rankOf(b) || a - b);
-  const places = new Int32Array(dimension);
+  const permutation = Array.from({ length: dimension }, (_, index) => index);
+  permutation.sort((a, b) => rankOf(a) - rankOf(b) || a - b);
+  const partnerIndexes = new Int32Array(dimension);
   const signs = new Int8Array(dimension).fill(1);
-  for (let at = 0; at < dimension; at += 2) {
-    const [one = 0, other = one] = [order[at], order[at + 1]];
-    places[one] = other;
-    places[other] = one;
-    const sign = one === other || rankOf(one) % 2 === 0 ? -1 : 1;
-    signs[one] = sign;
-    signs[other] = sign;
+  for (let index = 0; index < dimension; index += 2) {
+    const [first = 0, second = first] = [permutation[index], permutation[index + 1]];
+    partnerIndexes[first] = second;
+    partnerIndexes[second] = first;
+    const sign = first === second || rankOf(first) % 2 === 0 ? -1 : 1;
+    signs[first] = sign;
+    signs[second] = sign;
   }
-  const exchange = { places, signs };
+  const exchange = { places: partnerIndexes, signs };
   exchanges.set(dimension, exchange);
   return exchange;
 }
 
 /** A fixed number for each position that looks random. */
-function rankOf(at: number): number {
-  return Math.imul(at + 1, 0x9e37_79b1) >>> 8;
+function rankOf(dimension: number): number {
+  return Math.imul(dimension + 1, 0x9e37_79b1) >>> 8;
 }
 
 /** The embeddings that {@link embedWithModel} has computed, by the same text's embedding in the other model. */
-const converted = new WeakMap<Embedding, Embedding>();
+const convertedEmbeddings = new WeakMap<Embedding, Embedding>();
 /** The second of two embeddings that both models made of one text, by the first, and the first by the second. */
 const pairs = new WeakMap<Embedding, Embedding>();
 
 /** Records that `second` is what the second model makes of the text of `first`. Returns `first`. */
 export function pairEmbeddings(first: Embedding, second: Embedding): Embedding {
-  const other: Embedding = { ...second, model: 2 };
-  pairs.set(first, other);
-  pairs.set(other, first);
+  const secondModelEmbedding: Embedding = { ...second, model: 2 };
+  pairs.set(first, secondModelEmbedding);
+  pairs.set(secondModelEmbedding, first);
   return first;
 }
 
@@ -69,12 +69,13 @@ export function isPaired(embedding: Embedding): boolean {
 /** The embedding that `model` makes of the text of `embedding`. */
 export function embedWithModel(embedding: Embedding, model: EmbeddingModel): Embedding {
   if (modelOf(embedding) === model) return embedding;
-  const known = pairs.get(embedding) ?? converted.get(embedding);
-  if (known !== undefined) return known;
+  const cached = pairs.get(embedding) ?? convertedEmbeddings.get(embedding);
+  if (cached !== undefined) return cached;
   const { values } = embedding;
   const { places, signs } = exchangeOf(values.length);
-  const other = values.map((_, at) => (signs[at] ?? 1) * (values[places[at] ?? at] ?? 0));
-  const made: Embedding = model === 1 ? createEmbedding(other) : { ...createEmbedding(other), model };
-  converted.set(embedding, made);
-  return made;
+  const convertedValues = values.map((_, index) => (signs[index] ?? 1) * (values[places[index] ?? index] ?? 0));
+  const result: Embedding =
+    model === 1 ? createEmbedding(convertedValues) : { ...createEmbedding(convertedValues), model };
+  convertedEmbeddings.set(embedding, result);
+  return result;
 }

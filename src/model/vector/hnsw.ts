@@ -30,7 +30,7 @@ interface Step {
 /** Minimum number of insertions that can be undone. Their changes take a few megabytes at most. */
 const STEPS_KEPT = 4_096;
 
-const NONE = -1;
+const NO_NODE = -1;
 
 /** Estimated memory of an insertion and its changes in a JavaScript engine, in bytes, without their typed arrays. */
 const BYTES_EACH = 160;
@@ -66,7 +66,7 @@ export class HnswGraph {
   /** Number of 32-bit numbers in all kept changes, for the estimate of memory. */
   #stepNumbers = 0;
   /** The node in the highest layer at which each search begins. */
-  #entry = NONE;
+  #entry = NO_NODE;
   /** The newest node of each item, by the item's id. */
   readonly #newest = new Map<string, number>();
 
@@ -76,11 +76,11 @@ export class HnswGraph {
   #visited = new Uint32Array(64);
   /** Number of the current search. In `#visited` it marks the nodes that this search has seen. */
   #searches = 0;
-  #looked = 0;
+  #scoredCount = 0;
   /** The path of the current search, if its caller wants it. */
   #visits: Visit[] | undefined;
   /** The candidates among which {@link #select} chooses, the nearest first, and their scores. */
-  readonly #offered: Int32Array;
+  readonly #candidateNodes: Int32Array;
   readonly #offeredScores: Float32Array;
 
   constructor(kernel: Kernel, dimension: number, shape: HnswParams) {
@@ -88,7 +88,7 @@ export class HnswGraph {
     this.#links = new HnswLinks(shape.m);
     this.#rows = new HnswVectors(kernel, dimension);
     const offers = Math.max(shape.efConstruction, 2 * shape.m) + 1;
-    this.#offered = new Int32Array(offers);
+    this.#candidateNodes = new Int32Array(offers);
     this.#offeredScores = new Float32Array(offers);
   }
 
@@ -122,8 +122,8 @@ export class HnswGraph {
 
   /** Number of insertions of `journal` that this graph lacks; undefined if it would have to undo more than it can. */
   missing(journal: readonly Insertion[]): number | undefined {
-    const common = this.#common(journal);
-    return common < this.#floor && common < this.size ? undefined : journal.length - common;
+    const prefixLength = this.#commonPrefixLength(journal);
+    return prefixLength < this.#floor && prefixLength < this.size ? undefined : journal.length - prefixLength;
   }
 
   /**
@@ -131,9 +131,9 @@ export class HnswGraph {
    * Returns true once the graph is complete. It must be called only if {@link missing} returns a number.
    */
   follow(journal: readonly Insertion[], limit: number): boolean {
-    const common = this.#common(journal);
-    while (this.size > common) this.#takeBack();
-    while (this.size < common) this.#doAgain();
+    const prefixLength = this.#commonPrefixLength(journal);
+    while (this.size > prefixLength) this.#takeBack();
+    while (this.size < prefixLength) this.#doAgain();
     for (let added = 0; added < limit && this.size < journal.length; added += 1) {
       this.#insert(present(journal[this.size], "an insertion to come"));
     }
@@ -149,7 +149,7 @@ export class HnswGraph {
    * Number of insertions that `journal` and this graph have in common, from the first on. If two insertions are equal,
    * all before them are too, so a binary search finds the number.
    */
-  #common(journal: readonly Insertion[]): number {
+  #commonPrefixLength(journal: readonly Insertion[]): number {
     const { size } = this;
     if (size === journal.length && isSameInsertion(journal[size - 1], this.#insertions[size - 1])) return size;
     let [low, high] = [0, Math.min(journal.length, this.#insertions.length)];
@@ -167,7 +167,7 @@ export class HnswGraph {
     this.#links.takeBack(change);
     this.#entry = entryBefore;
     const { id } = this.insertion(node).item;
-    if (superseded === NONE) this.#newest.delete(id);
+    if (superseded === NO_NODE) this.#newest.delete(id);
     else this.#newest.set(id, superseded);
   }
 
@@ -179,7 +179,7 @@ export class HnswGraph {
   }
 
   #raiseEntry(node: number): void {
-    if (this.#entry === NONE || this.#links.levelOf(node) > this.#links.levelOf(this.#entry)) this.#entry = node;
+    if (this.#entry === NO_NODE || this.#links.levelOf(node) > this.#links.levelOf(this.#entry)) this.#entry = node;
   }
 
   // The next methods are algorithm 1 of the paper: INSERT.
@@ -194,7 +194,7 @@ export class HnswGraph {
     this.#insertions.length = node;
     this.#insertions.push(insertion);
     const entryBefore = this.#entry;
-    if (entryBefore !== NONE) {
+    if (entryBefore !== NO_NODE) {
       const nearest = this.#descend(node, level);
       this.#begin();
       this.#enter(...nearest);
@@ -203,12 +203,16 @@ export class HnswGraph {
         this.#connect(node, layer);
       }
     }
-    this.#note({ change: this.#links.takeChange(), entryBefore, superseded: this.#newest.get(item.id) ?? NONE });
+    this.#recordStep({
+      change: this.#links.takeChange(),
+      entryBefore,
+      superseded: this.#newest.get(item.id) ?? NO_NODE,
+    });
     this.#newest.set(item.id, node);
     this.#raiseEntry(node);
   }
 
-  #note(step: Step): void {
+  #recordStep(step: Step): void {
     this.#drop(this.size - 1 - this.#floor, this.#steps.length);
     this.#steps.push(step);
     this.#stepNumbers += step.change.length;
@@ -224,38 +228,38 @@ export class HnswGraph {
   /** Links the newest node with the results of the search in `layer`. The search in the layer below begins at them. */
   #connect(node: number, layer: number): void {
     const count = this.#drain();
-    const found = this.#offered.slice(0, count);
+    const entryNodes = this.#candidateNodes.slice(0, count);
     const scores = this.#offeredScores.slice(0, count);
     const neighbours = this.#select(count, this.shape.m);
     this.#links.write(node, layer, neighbours);
     for (const neighbour of neighbours) this.#linkBack(neighbour, node, layer);
     this.#begin();
-    for (const [place, entry] of found.entries()) this.#enter(entry, scores[place] ?? 0);
+    for (const [index, entry] of entryNodes.entries()) this.#enter(entry, scores[index] ?? 0);
   }
 
   /** Adds `node` to the links of `neighbour`. If these become too many, {@link #select} chooses among them. */
   #linkBack(neighbour: number, node: number, layer: number): void {
-    const before = this.#links.of(neighbour, layer);
-    const links = new Int32Array(before.length + 1);
-    links.set(before);
-    links[before.length] = node;
+    const previousLinks = this.#links.of(neighbour, layer);
+    const links = new Int32Array(previousLinks.length + 1);
+    links.set(previousLinks);
+    links[previousLinks.length] = node;
     const width = this.#links.width(layer);
     if (links.length <= width) {
       this.#links.write(neighbour, layer, links);
       return;
     }
     this.#results.clear();
-    for (const other of links) this.#results.push(other, this.#rows.score(neighbour, other));
+    for (const linkedNode of links) this.#results.push(linkedNode, this.#rows.score(neighbour, linkedNode));
     this.#links.write(neighbour, layer, this.#select(this.#drain(), width));
   }
 
-  /** Moves the results into `#offered`, the nearest first. Returns their number. */
+  /** Moves the results into `#candidateNodes`, the nearest first. Returns their number. */
   #drain(): number {
     const results = this.#results;
     const count = results.size;
-    for (let place = count - 1; place >= 0; place -= 1) {
-      this.#offered[place] = results.top;
-      this.#offeredScores[place] = results.topScore;
+    for (let index = count - 1; index >= 0; index -= 1) {
+      this.#candidateNodes[index] = results.top;
+      this.#offeredScores[index] = results.topScore;
       results.pop();
     }
     return count;
@@ -267,21 +271,21 @@ export class HnswGraph {
    * nearer: an item that is written twice has two nodes in one place, which would otherwise link only to each other.
    */
   #select(count: number, m: number): Int32Array {
-    const [offered, scores, chosen] = [this.#offered, this.#offeredScores, new Int32Array(m)];
+    const [candidateNodes, scores, chosenNodes] = [this.#candidateNodes, this.#offeredScores, new Int32Array(m)];
     let size = 0;
-    for (let place = 0; place < count && size < m; place += 1) {
-      const candidate = offered[place] ?? 0;
-      const score = scores[place] ?? 0;
+    for (let index = 0; index < count && size < m; index += 1) {
+      const candidate = candidateNodes[index] ?? 0;
+      const score = scores[index] ?? 0;
       let isApart = true;
-      for (let other = 0; isApart && other < size; other += 1) {
-        isApart = this.#rows.score(candidate, chosen[other] ?? 0) <= score;
+      for (let chosenIndex = 0; isApart && chosenIndex < size; chosenIndex += 1) {
+        isApart = this.#rows.score(candidate, chosenNodes[chosenIndex] ?? 0) <= score;
       }
       if (isApart) {
-        chosen[size] = candidate;
+        chosenNodes[size] = candidate;
         size += 1;
       }
     }
-    return chosen.subarray(0, size);
+    return chosenNodes.subarray(0, size);
   }
 
   // The next methods are algorithm 2 of the paper: SEARCH-LAYER.
@@ -309,7 +313,7 @@ export class HnswGraph {
   }
 
   #score(query: number, node: number): number {
-    this.#looked += 1;
+    this.#scoredCount += 1;
     const score = this.#rows.score(query, node);
     this.#visits?.at(-1)?.checked.push({ node, score });
     return score;
@@ -323,11 +327,11 @@ export class HnswGraph {
       if (results.size >= ef && topScore < results.topScore) break;
       candidates.pop();
       this.#visits?.push({ layer, node: top, score: topScore, checked: [] });
-      const at = links.at(top, layer);
+      const offset = links.at(top, layer);
       const { numbers } = links;
-      const end = at + (numbers[at] ?? 0);
-      for (let place = at + 1; place <= end; place += 1) {
-        const node = numbers[place] ?? 0;
+      const end = offset + (numbers[offset] ?? 0);
+      for (let index = offset + 1; index <= end; index += 1) {
+        const node = numbers[index] ?? 0;
         if (!this.#visit(node)) continue;
         const score = this.#score(query, node);
         if (results.size >= ef && !results.isBetterThanTop(node, score)) continue;
@@ -345,20 +349,20 @@ export class HnswGraph {
    */
   #descend(query: number, lowest: number): [node: number, score: number] {
     const links = this.#links;
-    let [nearest, best] = [this.#entry, this.#score(query, this.#entry)];
+    let [nearest, bestScore] = [this.#entry, this.#score(query, this.#entry)];
     for (let layer = links.levelOf(nearest); layer > lowest; ) {
       const from = nearest;
-      this.#visits?.push({ layer, node: from, score: best, checked: [] });
-      const at = links.at(from, layer);
-      const end = at + (links.numbers[at] ?? 0);
-      for (let place = at + 1; place <= end; place += 1) {
-        const node = links.numbers[place] ?? 0;
+      this.#visits?.push({ layer, node: from, score: bestScore, checked: [] });
+      const offset = links.at(from, layer);
+      const end = offset + (links.numbers[offset] ?? 0);
+      for (let index = offset + 1; index <= end; index += 1) {
+        const node = links.numbers[index] ?? 0;
         const score = this.#score(query, node);
-        if (score > best || (score === best && node < nearest)) [nearest, best] = [node, score];
+        if (score > bestScore || (score === bestScore && node < nearest)) [nearest, bestScore] = [node, score];
       }
       if (nearest === from) layer -= 1;
     }
-    return [nearest, best];
+    return [nearest, bestScore];
   }
 
   // The next methods are algorithm 5 of the paper: K-NN-SEARCH.
@@ -373,9 +377,9 @@ export class HnswGraph {
    * since the graph also has nodes of deleted items. The path of the search is added to `visits`.
    */
   search(query: Embedding, ef: number, counts: (item: Item) => boolean, visits?: Visit[]): GraphAnswer {
-    if (this.#entry === NONE) return { nodes: [], looked: 0 };
+    if (this.#entry === NO_NODE) return { nodes: [], looked: 0 };
     this.#visits = visits;
-    this.#looked = 0;
+    this.#scoredCount = 0;
     this.#rows.write(QUERY_NODE, query);
     const isLiving = (node: number) => this.isNewest(node) && counts(this.insertion(node).item);
     const nearest = this.#descend(QUERY_NODE, 0);
@@ -387,6 +391,6 @@ export class HnswGraph {
     for (; this.#results.size > 0; this.#results.pop()) {
       nodes.push({ node: this.#results.top, score: this.#results.topScore });
     }
-    return { nodes: nodes.reverse(), looked: this.#looked };
+    return { nodes: nodes.reverse(), looked: this.#scoredCount };
   }
 }

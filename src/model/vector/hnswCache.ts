@@ -16,16 +16,16 @@ const KEPT_AT_MOST = 4;
 /** Memory of all graphs together, in bytes, above which each owner keeps only {@link KEPT_ALWAYS} graphs. */
 const MAX_CACHE_BYTES = 16 * 1_024 * 1_024;
 
-/** The number of the replica for which a graph is kept, or `NOBODY`. */
+/** The number of the replica for which a graph is kept, or `NO_OWNER`. */
 type Owner = number;
-const NOBODY: Owner = 0;
+const NO_OWNER: Owner = 0;
 
 /** The owner of the graphs of the replica `id` in a shard: every shard has a replica of that id. */
 export function graphOwner(id: ReplicaId, shard = 0): Owner {
   return shard * MAX_REPLICAS + id;
 }
 
-interface Kept {
+interface CachedGraph {
   readonly owner: Owner;
   /** The first insertion of the journals that share the graph. */
   readonly origin: Insertion;
@@ -33,11 +33,11 @@ interface Kept {
 }
 
 /** The graphs of this thread, the most recently used last. */
-let kept: readonly Kept[] = [];
+let cachedGraphs: readonly CachedGraph[] = [];
 
 /** The kept graph for journals that begin with `first`; undefined if there is no such graph with this shape. */
-function find([first]: readonly Insertion[], { m, efConstruction }: HnswParams): Kept | undefined {
-  return kept.findLast(
+function find([first]: readonly Insertion[], { m, efConstruction }: HnswParams): CachedGraph | undefined {
+  return cachedGraphs.findLast(
     ({ origin, graph: { shape } }) =>
       shape.m === m && shape.efConstruction === efConstruction && isSameInsertion(origin, first),
   );
@@ -45,28 +45,28 @@ function find([first]: readonly Insertion[], { m, efConstruction }: HnswParams):
 
 /** Number of graphs in this thread, and their memory in bytes. */
 export function graphsInMemory(): { readonly count: number; readonly bytes: number } {
-  return { count: kept.length, bytes: kept.reduce((sum, { graph }) => sum + graph.bytes, 0) };
+  return { count: cachedGraphs.length, bytes: cachedGraphs.reduce((sum, { graph }) => sum + graph.bytes, 0) };
 }
 
-/** Marks `used` as the most recently used graph, and drops old graphs that exceed the limits. */
-function keep(used: Kept): void {
-  if (kept.at(-1) === used) return;
-  kept = [...kept.filter((other) => other !== used), used];
+/** Marks `entry` as the most recently used graph, and drops old graphs that exceed the limits. */
+function markUsed(entry: CachedGraph): void {
+  if (cachedGraphs.at(-1) === entry) return;
+  cachedGraphs = [...cachedGraphs.filter((cached) => cached !== entry), entry];
   let { bytes } = graphsInMemory();
-  const left = new Map<Owner, number>();
-  for (const { owner } of kept) left.set(owner, (left.get(owner) ?? 0) + 1);
+  const countByOwner = new Map<Owner, number>();
+  for (const { owner } of cachedGraphs) countByOwner.set(owner, (countByOwner.get(owner) ?? 0) + 1);
   // The least recently used graph comes first.
-  kept = kept.filter(({ owner, graph }) => {
-    const count = left.get(owner) ?? 0;
+  cachedGraphs = cachedGraphs.filter(({ owner, graph }) => {
+    const count = countByOwner.get(owner) ?? 0;
     if (count <= KEPT_ALWAYS || (count <= KEPT_AT_MOST && bytes <= MAX_CACHE_BYTES)) return true;
-    left.set(owner, count - 1);
+    countByOwner.set(owner, count - 1);
     bytes -= graph.bytes;
     return false;
   });
 }
 
 /** A new graph for `journal`, still without nodes. */
-function begin(journal: readonly Insertion[], { m, efConstruction }: HnswParams, owner: Owner): Kept {
+function begin(journal: readonly Insertion[], { m, efConstruction }: HnswParams, owner: Owner): CachedGraph {
   const origin = present(journal[0], "the first insertion of a journal");
   const dimension = journal.reduce((longest, { item }) => Math.max(longest, item.embedding.values.length), 0);
   return { owner, origin, graph: new HnswGraph(createKernel(), dimension, { m, efConstruction }) };
@@ -82,19 +82,19 @@ export function advanceGraph(
   { insertions }: Journal,
   shape: HnswParams,
   limit: number,
-  owner: Owner = NOBODY,
+  owner: Owner = NO_OWNER,
 ): HnswGraph | undefined {
   if (insertions.length === 0) return undefined;
-  let used = find(insertions, shape);
-  const missing = used?.graph.missing(insertions);
+  let entry = find(insertions, shape);
+  const missing = entry?.graph.missing(insertions);
   const from = insertions.length - (missing ?? 0);
   const next = missing === undefined ? [] : insertions.slice(from, from + limit);
-  if (used === undefined || missing === undefined || !next.every((insertion) => used?.graph.fits(insertion))) {
-    kept = kept.filter((other) => other !== used);
-    used = begin(insertions, shape, owner);
+  if (entry === undefined || missing === undefined || !next.every((insertion) => entry?.graph.fits(insertion))) {
+    cachedGraphs = cachedGraphs.filter((cached) => cached !== entry);
+    entry = begin(insertions, shape, owner);
   }
-  keep(used);
-  return used.graph.follow(insertions, limit) ? used.graph : undefined;
+  markUsed(entry);
+  return entry.graph.follow(insertions, limit) ? entry.graph : undefined;
 }
 
 /** The items of one store, and its journal if it has a search index. */
@@ -107,14 +107,14 @@ export interface SearchableItems {
  * True if a store may need the graph again: its journal begins with the graph's first insertion, or it still has that
  * insertion's item. A store whose index is off may get its journal back when the user goes back in the run.
  */
-function mayNeed({ items, journal }: SearchableItems, { origin }: Kept): boolean {
+function mayNeed({ items, journal }: SearchableItems, { origin }: CachedGraph): boolean {
   if (isSameInsertion(journal?.insertions[0], origin)) return true;
   const { id, embedding } = origin.item;
-  const held = items.get(id)?.embedding;
-  return held?.digestLow === embedding.digestLow && held.digestHigh === embedding.digestHigh;
+  const currentEmbedding = items.get(id)?.embedding;
+  return currentEmbedding?.digestLow === embedding.digestLow && currentEmbedding.digestHigh === embedding.digestHigh;
 }
 
 /** Drops every graph that none of `stores` may need again. */
 export function dropOtherGraphs(stores: readonly SearchableItems[]): void {
-  kept = kept.filter((one) => stores.some((store) => mayNeed(store, one)));
+  cachedGraphs = cachedGraphs.filter((cached) => stores.some((store) => mayNeed(store, cached)));
 }

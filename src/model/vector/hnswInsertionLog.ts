@@ -23,10 +23,10 @@ export function isSameInsertion(a: Insertion | undefined, b: Insertion | undefin
   return a === b || (a.chainLow === b.chainLow && a.chainHigh === b.chainHigh);
 }
 
-/** The insertion of `item` that follows `before`. Its level is drawn from `rng`. */
-function insertionAfter(before: Insertion | undefined, item: Item, rng: RngState): Insertion {
+/** The insertion of `item` that follows `previous`. Its level is drawn from `rng`. */
+function insertionAfter(previous: Insertion | undefined, item: Item, rng: RngState): Insertion {
   const levelDraw = nextUint32(rng);
-  const chain = before === undefined ? createHash() : { low: before.chainLow, high: before.chainHigh };
+  const chain = previous === undefined ? createHash() : { low: previous.chainLow, high: previous.chainHigh };
   feedText(chain, item.id);
   feedUint32(chain, item.version.term);
   feedUint32(chain, item.version.logIndex);
@@ -79,12 +79,12 @@ export function createJournal(items: Iterable<Item>, { a, b, c }: RngState): Jou
 }
 
 /**
- * Adds a write of the item `put` to the journal; after a delete `put` is undefined, and nothing is added. If most of
+ * Adds a write of `putItem` to the journal; after a delete `putItem` is undefined, and nothing is added. If most of
  * the journal is outdated, it is rewritten from the present `items`.
  */
-export function recordInJournal(journal: Journal, put: Item | undefined, items: ReadonlyMap<string, Item>): void {
+export function recordInJournal(journal: Journal, putItem: Item | undefined, items: ReadonlyMap<string, Item>): void {
   const { insertions, rng } = journal;
-  const dead = insertions.length + (put === undefined ? 0 : 1) - items.size;
-  if (dead > Math.max(items.size, MAX_OBSOLETE_BEFORE_REWRITE)) rewriteJournal(journal, items);
-  else if (put !== undefined) insertions.push(insertionAfter(insertions.at(-1), put, rng));
+  const deadCount = insertions.length + (putItem === undefined ? 0 : 1) - items.size;
+  if (deadCount > Math.max(items.size, MAX_OBSOLETE_BEFORE_REWRITE)) rewriteJournal(journal, items);
+  else if (putItem !== undefined) insertions.push(insertionAfter(insertions.at(-1), putItem, rng));
 }

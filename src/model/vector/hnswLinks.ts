@@ -70,20 +70,20 @@ export class HnswLinks {
 
   /** Replaces the links of `node` in `layer` by `nodes`. */
   write(node: number, layer: number, nodes: Int32Array): void {
-    const at = this.at(node, layer);
-    if (node !== this.#size - 1) this.#keep(at, 1 + Math.max(nodes.length, this.#numbers[at] ?? 0));
-    this.#numbers[at] = nodes.length;
-    this.#numbers.set(nodes, at + 1);
+    const offset = this.at(node, layer);
+    if (node !== this.#size - 1) this.#saveForUndo(offset, 1 + Math.max(nodes.length, this.#numbers[offset] ?? 0));
+    this.#numbers[offset] = nodes.length;
+    this.#numbers.set(nodes, offset + 1);
   }
 
-  /** Copies the list at `at` to `#change` before it is overwritten. A typed array is faster here than `push`. */
-  #keep(at: number, length: number): void {
+  /** Copies the list at `offset` to `#change` before it is overwritten. A typed array is faster here than `push`. */
+  #saveForUndo(offset: number, length: number): void {
     const start = this.#changed + 2;
     this.#changed = start + length;
-    if (this.#changed > this.#change.length) this.#change = grown(this.#change, this.#changed);
-    this.#change[start - 2] = at;
+    if (this.#changed > this.#change.length) this.#change = growArray(this.#change, this.#changed);
+    this.#change[start - 2] = offset;
     this.#change[start - 1] = length;
-    for (let place = 0; place < length; place += 1) this.#change[start + place] = this.#numbers[at + place] ?? 0;
+    for (let index = 0; index < length; index += 1) this.#change[start + index] = this.#numbers[offset + index] ?? 0;
   }
 
   /**
@@ -111,27 +111,27 @@ export class HnswLinks {
   /** Swaps the numbers of a change with those in the lists. */
   #exchange(change: Int32Array): void {
     const numbers = this.#numbers;
-    for (let at = 0; at < change.length; ) {
-      const [from = 0, length = 0] = [change[at], change[at + 1]];
-      at += 2;
+    for (let offset = 0; offset < change.length; ) {
+      const [from = 0, length = 0] = [change[offset], change[offset + 1]];
+      offset += 2;
       // A loop is several times as fast here as copying short parts of typed arrays.
-      for (let place = 0; place < length; place += 1) {
-        const former = change[at + place] ?? 0;
-        change[at + place] = numbers[from + place] ?? 0;
-        numbers[from + place] = former;
+      for (let index = 0; index < length; index += 1) {
+        const previousValue = change[offset + index] ?? 0;
+        change[offset + index] = numbers[from + index] ?? 0;
+        numbers[from + index] = previousValue;
       }
-      at += length;
+      offset += length;
     }
   }
 
   #reserve(node: number, end: number): void {
-    if (end > this.#numbers.length) this.#numbers = grown(this.#numbers, end);
-    if (node + 2 > this.#starts.length) this.#starts = grown(this.#starts, node + 2);
+    if (end > this.#numbers.length) this.#numbers = growArray(this.#numbers, end);
+    if (node + 2 > this.#starts.length) this.#starts = growArray(this.#starts, node + 2);
   }
 }
 
 /** A copy of `numbers` with space for twice `length` numbers. */
-function grown(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
+function growArray(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(2 * length);
   larger.set(numbers);
   return larger;

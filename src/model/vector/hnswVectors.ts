@@ -31,25 +31,25 @@ export class HnswVectors {
   /** Writes the vector of `node` or of the query. The part beyond a row's length is omitted: other rows end there. */
   write(node: number, { values }: Embedding): void {
     if (node >= this.#capacity) this.#numbers = this.#reserve(Math.ceil(node * 1.5) + KERNEL_LANES);
-    const at = this.#at(node);
-    const fitting = values.subarray(0, this.#stride);
-    this.#numbers.set(fitting, at);
-    this.#numbers.fill(0, at + fitting.length, at + this.#stride);
+    const offset = this.#offsetOf(node);
+    const truncatedValues = values.subarray(0, this.#stride);
+    this.#numbers.set(truncatedValues, offset);
+    this.#numbers.fill(0, offset + truncatedValues.length, offset + this.#stride);
   }
 
   /** The score of two nodes, or of a node and the query. */
   score(a: number, b: number): number {
-    this.#kernel.score(this.#at(a), this.#at(b), this.#stride, 1, 0);
+    this.#kernel.score(this.#offsetOf(a), this.#offsetOf(b), this.#stride, 1, 0);
     return this.#numbers[0] ?? 0;
   }
 
   /** Position of a row. The memory begins with the last score, followed by the query and the rows. */
-  #at(node: number): number {
+  #offsetOf(node: number): number {
     return KERNEL_LANES + (node + 1) * this.#stride;
   }
 
   #reserve(capacity: number): Float32Array {
     this.#capacity = capacity;
-    return this.#kernel.memory(this.#at(capacity));
+    return this.#kernel.memory(this.#offsetOf(capacity));
   }
 }

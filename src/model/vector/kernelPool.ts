@@ -19,18 +19,25 @@ interface Region {
 /** Hands out each part of a block only once. The garbage collector frees a block with the last kernel that uses it. */
 class RegionAllocator {
   readonly #create: KernelFactory;
-  #free: Region | undefined;
+  #freeRegion: Region | undefined;
 
   constructor(create: KernelFactory) {
     this.#create = create;
   }
 
-  allocate(wanted: number): Region {
-    const length = paddedLength(wanted);
+  allocate(requestedLength: number): Region {
+    const length = paddedLength(requestedLength);
     if (length > MAX_SHARED_LENGTH) return this.#createBlock(length);
-    const free = this.#free && this.#free.numbers.length >= length ? this.#free : this.#createBlock(BLOCK_LENGTH);
-    this.#free = { owner: free.owner, start: free.start + length, numbers: free.numbers.subarray(length) };
-    return { ...free, numbers: free.numbers.subarray(0, length) };
+    const freeRegion =
+      this.#freeRegion && this.#freeRegion.numbers.length >= length
+        ? this.#freeRegion
+        : this.#createBlock(BLOCK_LENGTH);
+    this.#freeRegion = {
+      owner: freeRegion.owner,
+      start: freeRegion.start + length,
+      numbers: freeRegion.numbers.subarray(length),
+    };
+    return { ...freeRegion, numbers: freeRegion.numbers.subarray(0, length) };
   }
 
   #createBlock(length: number): Region {

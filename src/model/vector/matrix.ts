@@ -18,30 +18,32 @@ export class ItemMatrix {
   readonly #rows = new Map<string, number>();
   #capacity = 0;
   #numbers: Float32Array;
-  #coarse: QuantizedRows | undefined;
-  #scored = 0;
+  #quantizedRows: QuantizedRows | undefined;
+  #scoredCount = 0;
 
   /** A matrix that has `coarseFrom` numbers or more also gets rounded rows. They change the speed, never an answer. */
   constructor(kernel: Kernel, items: Iterable<Item>, coarseFrom?: number) {
-    const all = [...items];
+    const allItems = [...items];
     this.#kernel = kernel;
-    this.#stride = paddedLength(all.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0));
+    this.#stride = paddedLength(
+      allItems.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0),
+    );
     this.#coarseFrom =
       coarseFrom ?? (this.#stride < COARSE_STRIDE ? Number.POSITIVE_INFINITY : MIN_NUMBERS_TO_QUANTIZE);
-    this.#numbers = this.#reserve(all.length);
-    for (const item of all) this.put(item);
+    this.#numbers = this.#reserve(allItems.length);
+    for (const item of allItems) this.put(item);
   }
 
   /** Number of rows for which the last search computed the exact score. */
   get scored(): number {
-    return this.#scored;
+    return this.#scoredCount;
   }
 
   /** Adds `item`, or replaces the item with its id. Returns false, and adds nothing, if its embedding is too long. */
   put(item: Item): boolean {
     if (item.embedding.values.length > this.#stride) return false;
-    const known = this.#rows.get(item.id);
-    const row = known ?? this.#items.length;
+    const existingRow = this.#rows.get(item.id);
+    const row = existingRow ?? this.#items.length;
     if (row === this.#capacity) this.#numbers = this.#reserve(Math.ceil(row * 1.5) + KERNEL_LANES);
     this.#rows.set(item.id, row);
     this.#items[row] = item;
@@ -55,7 +57,7 @@ export class ItemMatrix {
     if (row === undefined) return;
     this.#rows.delete(id);
     const last = this.#items.pop();
-    this.#coarse?.truncate(this.#items.length);
+    this.#quantizedRows?.truncate(this.#items.length);
     if (last === undefined || row === this.#items.length) return;
     this.#items[row] = last;
     this.#rows.set(last.id, row);
@@ -66,42 +68,42 @@ export class ItemMatrix {
   nearest(query: Embedding, k: number): ScoredItem[] {
     // If the query is longer than the rows, the rest is omitted: it would be multiplied by zeros.
     this.#write(0, query.values.subarray(0, this.#stride));
-    const best = new TopK(k);
-    const few = this.#candidates(k);
-    if (few === undefined) this.#offerAll(best);
-    else this.#offerSome(few, best);
-    return best.inOrder();
+    const topK = new TopK(k);
+    const candidateRows = this.#candidates(k);
+    if (candidateRows === undefined) this.#offerAll(topK);
+    else this.#offerSome(candidateRows, topK);
+    return topK.inOrder();
   }
 
   /** The rows that can be among the best according to the rounded rows; undefined if all rows have to be scored. */
   #candidates(k: number): readonly number[] | undefined {
     const count = this.#items.length;
     if (count * this.#stride < this.#coarseFrom) return undefined;
-    return this.#coarse?.candidates(this.#numbers.subarray(0, this.#stride), k, count);
+    return this.#quantizedRows?.candidates(this.#numbers.subarray(0, this.#stride), k, count);
   }
 
-  #offerAll(best: TopK): void {
+  #offerAll(topK: TopK): void {
     const items = this.#items;
     const from = this.#results;
     this.#kernel.score(0, this.#stride, this.#stride, items.length, from);
     const scores = this.#numbers.subarray(from, from + items.length);
     for (let row = 0; row < scores.length; row += 1) {
       const score = scores[row] ?? 0;
-      if (score < best.threshold) continue;
+      if (score < topK.threshold) continue;
       const item = items[row];
-      if (item !== undefined) best.offer({ item, score });
+      if (item !== undefined) topK.offer({ item, score });
     }
-    this.#scored = items.length;
+    this.#scoredCount = items.length;
   }
 
-  #offerSome(rows: readonly number[], best: TopK): void {
-    const at = this.#results;
+  #offerSome(rows: readonly number[], topK: TopK): void {
+    const offset = this.#results;
     for (const row of rows) {
-      this.#kernel.score(0, this.#stride * (row + 1), this.#stride, 1, at);
+      this.#kernel.score(0, this.#stride * (row + 1), this.#stride, 1, offset);
       const item = this.#items[row];
-      if (item !== undefined) best.offer({ item, score: this.#numbers[at] ?? 0 });
+      if (item !== undefined) topK.offer({ item, score: this.#numbers[offset] ?? 0 });
     }
-    this.#scored = rows.length;
+    this.#scoredCount = rows.length;
   }
 
   /** Position of the results in the kernel's memory. */
@@ -111,12 +113,12 @@ export class ItemMatrix {
 
   #writeRow(row: number, { values }: Embedding): void {
     this.#write(this.#stride * (row + 1), values);
-    this.#coarse?.note(row);
+    this.#quantizedRows?.note(row);
   }
 
-  #write(at: number, values: Float32Array): void {
-    this.#numbers.set(values, at);
-    this.#numbers.fill(0, at + values.length, at + this.#stride);
+  #write(offset: number, values: Float32Array): void {
+    this.#numbers.set(values, offset);
+    this.#numbers.fill(0, offset + values.length, offset + this.#stride);
   }
 
   /** Makes space for `rows` rows, rounded up to a multiple of sixteen, since `Kernel.dots` needs a multiple of four. */
@@ -124,9 +126,12 @@ export class ItemMatrix {
     this.#capacity = Math.ceil(rows / KERNEL_LANES) * KERNEL_LANES;
     const codes = this.#results + this.#capacity;
     if (this.#capacity * this.#stride < this.#coarseFrom) return this.#kernel.memory(codes);
-    this.#coarse ??= new QuantizedRows(this.#kernel, this.#stride);
+    this.#quantizedRows ??= new QuantizedRows(this.#kernel, this.#stride);
     const numbers = this.#kernel.memory(codes + QuantizedRows.room(this.#stride, this.#capacity));
-    this.#coarse.moveTo({ rows: this.#stride, capacity: this.#capacity, results: this.#results, codes }, numbers);
+    this.#quantizedRows.moveTo(
+      { rows: this.#stride, capacity: this.#capacity, results: this.#results, codes },
+      numbers,
+    );
     return numbers;
   }
 }

@@ -2,13 +2,13 @@
 
 /** A heap of graph nodes. If `bestFirst` is true, the best node is on top, else the worst node. */
 export class NodeHeap {
-  readonly #bestFirst: boolean;
+  readonly #isBestFirst: boolean;
   #nodes = new Int32Array(64);
   #scores = new Float32Array(64);
   #size = 0;
 
-  constructor(bestFirst: boolean) {
-    this.#bestFirst = bestFirst;
+  constructor(isBestFirst: boolean) {
+    this.#isBestFirst = isBestFirst;
   }
 
   get size(): number {
@@ -30,16 +30,16 @@ export class NodeHeap {
 
   push(node: number, score: number): void {
     if (this.#size === this.#nodes.length) this.#grow();
-    let place = this.#size;
+    let index = this.#size;
     this.#size += 1;
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
       if (!this.#isAbove(node, score, parent)) break;
-      this.#move(parent, place);
-      place = parent;
+      this.#move(parent, index);
+      index = parent;
     }
-    this.#nodes[place] = node;
-    this.#scores[place] = score;
+    this.#nodes[index] = node;
+    this.#scores[index] = score;
   }
 
   /** Removes the node on top. */
@@ -47,16 +47,16 @@ export class NodeHeap {
     this.#size -= 1;
     const size = this.#size;
     const [node, score] = [this.#nodes[size] ?? 0, this.#scores[size] ?? 0];
-    let place = 0;
-    for (let child = 1; child < size; child = 2 * place + 1) {
+    let index = 0;
+    for (let child = 1; child < size; child = 2 * index + 1) {
       const right = child + 1;
       if (right < size && this.#isAbove(this.#nodes[right] ?? 0, this.#scores[right] ?? 0, child)) child = right;
       if (this.#isAbove(node, score, child)) break;
-      this.#move(child, place);
-      place = child;
+      this.#move(child, index);
+      index = child;
     }
-    this.#nodes[place] = node;
-    this.#scores[place] = score;
+    this.#nodes[index] = node;
+    this.#scores[index] = score;
   }
 
   /** True if `node` is better than the node on top: its score is higher, or equal and the node is older. */
@@ -65,11 +65,11 @@ export class NodeHeap {
     return score > top || (score === top && node < this.top);
   }
 
-  /** True if `node` belongs above the node at `place` in the heap. */
-  #isAbove(node: number, score: number, place: number): boolean {
-    const [otherNode, other] = [this.#nodes[place] ?? 0, this.#scores[place] ?? 0];
-    const isBetter = score > other || (score === other && node < otherNode);
-    return isBetter === this.#bestFirst;
+  /** True if `node` belongs above the node at `index` in the heap. */
+  #isAbove(node: number, score: number, index: number): boolean {
+    const [otherNode, otherScore] = [this.#nodes[index] ?? 0, this.#scores[index] ?? 0];
+    const isBetter = score > otherScore || (score === otherScore && node < otherNode);
+    return isBetter === this.#isBestFirst;
   }
 
   #move(from: number, to: number): void {

@@ -19,7 +19,7 @@ const MIN_PEAK = 1e-30;
 /** Rows longer than this are always scored, because a sum in float32 could overflow. */
 const MAX_NORM = 1e18;
 /** Twice the largest relative error of rounding to float32 (2^-24), and a little more for safety. */
-const ROUNDING = 1.2e-7;
+const ROUNDING_ERROR = 1.2e-7;
 /** A factor that covers the rounding errors in the computation of the limit itself. */
 const ROUND_UP = 1 + 1e-6;
 /** The smallest positive float32, 2^-149. Rounding a number near zero loses at most half of it. */
@@ -41,7 +41,7 @@ function queryPeak(length: number): number {
 /** The error from rounding the query and the exact score, relative to the product of the two vectors' lengths. */
 function slackOf(length: number): number {
   const ofQuery = Math.sqrt(length) / (2 * queryPeak(length));
-  return ofQuery + (length / KERNEL_LANES + 5) * ROUNDING;
+  return ofQuery + (length / KERNEL_LANES + 5) * ROUNDING_ERROR;
 }
 
 /** Rounds rows of one length to codes of one byte, and limits the error of each row's scores. */
@@ -75,28 +75,28 @@ export class RowQuantizer {
     this.#errors.set(errors.subarray(0, rows));
   }
 
-  /** Writes the codes of `row` into `codes` from `at` on. The row's numbers begin at `from` in `numbers`. */
-  code(row: number, numbers: Float32Array, from: number, codes: Int8Array, at: number): void {
+  /** Writes the codes of `row` into `codes` from `offset` on. The row's numbers begin at `from` in `numbers`. */
+  code(row: number, numbers: Float32Array, from: number, codes: Int8Array, offset: number): void {
     const { peak, norm } = this.#measure(numbers, from);
     const scale = peak >= MIN_PEAK && peak <= MAX_NORM ? Math.fround(peak / ROW_PEAK) : 0;
     const steps = scale === 0 ? 0 : 1 / scale;
     // Two sums let the processor work in parallel. Adding 0.5 and truncating is faster than `Math.round`.
-    let missed = 0;
+    let squaredError = 0;
     let missedToo = 0;
     for (let next = 0; next < this.#length; next += 2) {
       const first = numbers[from + next] ?? 0;
       const second = numbers[from + next + 1] ?? 0;
       const code = ((first * steps + (ROW_PEAK + 1.5)) | 0) - (ROW_PEAK + 1);
-      const other = ((second * steps + (ROW_PEAK + 1.5)) | 0) - (ROW_PEAK + 1);
-      codes[at + next] = code;
-      codes[at + next + 1] = other;
-      missed += (first - scale * code) * (first - scale * code);
-      missedToo += (second - scale * other) * (second - scale * other);
+      const secondCode = ((second * steps + (ROW_PEAK + 1.5)) | 0) - (ROW_PEAK + 1);
+      codes[offset + next] = code;
+      codes[offset + next + 1] = secondCode;
+      squaredError += (first - scale * code) * (first - scale * code);
+      missedToo += (second - scale * secondCode) * (second - scale * secondCode);
     }
-    const error = Math.sqrt(missed + missedToo);
+    const error = Math.sqrt(squaredError + missedToo);
     this.#scales[row] = scale;
-    const bound = (error + this.#slack * (norm + error)) * ROUND_UP + MIN_FLOAT;
-    this.#errors[row] = norm <= MAX_NORM ? bound : Number.POSITIVE_INFINITY;
+    const errorBound = (error + this.#slack * (norm + error)) * ROUND_UP + MIN_FLOAT;
+    this.#errors[row] = norm <= MAX_NORM ? errorBound : Number.POSITIVE_INFINITY;
   }
 
   /** The largest absolute number, and the Euclidean length, of the row that begins at `from`. */
@@ -127,6 +127,6 @@ export function quantizeQuery(values: Float32Array, codes: Int16Array): Quantize
   const norm = Math.sqrt(squares);
   if (!(norm > 0 && norm <= MAX_NORM)) return undefined;
   const scale = peak / queryPeak(values.length);
-  for (let at = 0; at < values.length; at += 1) codes[at] = Math.round((values[at] ?? 0) / scale);
+  for (let index = 0; index < values.length; index += 1) codes[index] = Math.round((values[index] ?? 0) / scale);
   return { scale, norm };
 }

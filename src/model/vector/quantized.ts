@@ -54,17 +54,17 @@ function nextReaching(
 export class QuantizedRows {
   readonly #kernel: Kernel;
   readonly #stride: number;
-  readonly #coding: RowQuantizer;
-  #places: MemoryPlaces = { rows: 0, capacity: 0, results: 0, codes: 0 };
+  readonly #quantizer: RowQuantizer;
+  #layout: MemoryPlaces = { rows: 0, capacity: 0, results: 0, codes: 0 };
   #numbers: Float32Array = new Float32Array(0);
   #codes: Int8Array = new Int8Array(0);
   /** Number of rows that are rounded, from the first on. Searches round the rest in portions. */
-  #coded = 0;
+  #quantizedCount = 0;
 
   constructor(kernel: Kernel, stride: number) {
     this.#kernel = kernel;
     this.#stride = stride;
-    this.#coding = new RowQuantizer(stride);
+    this.#quantizer = new RowQuantizer(stride);
   }
 
   /** Size of the memory for the rounded numbers of `capacity` rows and of one query, counted in 32-bit numbers. */
@@ -73,43 +73,43 @@ export class QuantizedRows {
   }
 
   /** Moves the rounded rows to their new position after the memory has grown. */
-  moveTo(places: MemoryPlaces, numbers: Float32Array): void {
-    const from = this.#places.codes;
-    numbers.copyWithin(places.codes, from, from + QuantizedRows.room(this.#stride, this.#coded));
-    this.#places = places;
+  moveTo(layout: MemoryPlaces, numbers: Float32Array): void {
+    const from = this.#layout.codes;
+    numbers.copyWithin(layout.codes, from, from + QuantizedRows.room(this.#stride, this.#quantizedCount));
+    this.#layout = layout;
     this.#numbers = numbers;
     this.#codes = new Int8Array(numbers.buffer, numbers.byteOffset);
-    this.#coding.reserve(places.capacity);
+    this.#quantizer.reserve(layout.capacity);
   }
 
   /** Rounds `row` again after its numbers have changed. */
   note(row: number): void {
-    if (row < this.#coded) this.#code(row);
+    if (row < this.#quantizedCount) this.#code(row);
   }
 
   /** Removes the rounded numbers of all rows from `count` on. */
   truncate(count: number): void {
-    this.#coded = Math.min(this.#coded, count);
+    this.#quantizedCount = Math.min(this.#quantizedCount, count);
   }
 
   /** The rows among the first `count` that can be among the `k` best, with ties; undefined if all have to be scored. */
   candidates(query: Float32Array, k: number, count: number): readonly number[] | undefined {
     if (k < 1 || k * WORTH_IT > count) return undefined;
-    const coded = this.#codeQuery(query);
-    if (coded === undefined) return undefined;
-    const end = Math.min(count, this.#coded + Math.ceil(CODED_AT_ONCE / this.#stride));
-    for (; this.#coded < end; this.#coded += 1) this.#code(this.#coded);
+    const quantizedQuery = this.#codeQuery(query);
+    if (quantizedQuery === undefined) return undefined;
+    const end = Math.min(count, this.#quantizedCount + Math.ceil(CODED_AT_ONCE / this.#stride));
+    for (; this.#quantizedCount < end; this.#quantizedCount += 1) this.#code(this.#quantizedCount);
     if (end < count) return undefined;
-    const { results, codes } = this.#places;
+    const { results, codes } = this.#layout;
     const rows = codes + this.#stride / QUERY_CODES_PER_NUMBER;
     this.#kernel.dots(codes, rows, this.#stride, count, results);
     const dots = new Int32Array(this.#numbers.buffer, this.#byteOffsetOf(results), count);
-    return this.#reaching(dots, coded, k);
+    return this.#listCandidateRows(dots, quantizedQuery, k);
   }
 
   /** The rows whose highest possible score is at least the `k`th best of the lowest possible scores. */
-  #reaching(dots: Int32Array, { scale, norm }: QuantizedQuery, k: number): readonly number[] | undefined {
-    const { scales, errors } = this.#coding;
+  #listCandidateRows(dots: Int32Array, { scale, norm }: QuantizedQuery, k: number): readonly number[] | undefined {
+    const { scales, errors } = this.#quantizer;
     const highest = new Heap<number>((a, b) => a < b);
     let floor = Number.NEGATIVE_INFINITY;
     // The rows that could reach `floor` when the loop came to them, and their highest possible scores.
@@ -118,21 +118,21 @@ export class QuantizedRows {
     const next = (from: number): number => nextReaching(dots, scales, errors, scale, norm, from, floor);
     for (let row = next(0); row < dots.length; row = next(row + 1)) {
       const estimate = (dots[row] ?? 0) * (scales[row] ?? 0) * scale;
-      const reach = (errors[row] ?? 0) * norm + MIN_ERROR_BOUND;
+      const errorBound = (errors[row] ?? 0) * norm + MIN_ERROR_BOUND;
       rows.push(row);
-      tops.push(estimate + reach);
-      if (estimate - reach <= floor) continue;
+      tops.push(estimate + errorBound);
+      if (estimate - errorBound <= floor) continue;
       if (highest.size === k) highest.pop();
-      highest.push(estimate - reach);
+      highest.push(estimate - errorBound);
       if (highest.size === k) floor = highest.peek() ?? floor;
     }
-    const reaching = rows.filter((_, at) => (tops[at] ?? 0) >= floor);
-    return reaching.length * WORTH_IT > dots.length ? undefined : reaching;
+    const candidateRows = rows.filter((_, index) => (tops[index] ?? 0) >= floor);
+    return candidateRows.length * WORTH_IT > dots.length ? undefined : candidateRows;
   }
 
   #codeQuery(values: Float32Array): QuantizedQuery | undefined {
-    const at = this.#byteOffsetOf(this.#places.codes);
-    return quantizeQuery(values, new Int16Array(this.#numbers.buffer, at, this.#stride));
+    const offset = this.#byteOffsetOf(this.#layout.codes);
+    return quantizeQuery(values, new Int16Array(this.#numbers.buffer, offset, this.#stride));
   }
 
   #byteOffsetOf(position: number): number {
@@ -140,9 +140,9 @@ export class QuantizedRows {
   }
 
   #code(row: number): void {
-    const from = this.#places.rows + row * this.#stride;
-    const first = this.#places.codes + this.#stride / QUERY_CODES_PER_NUMBER;
-    const at = first * CODES_PER_NUMBER + row * this.#stride;
-    this.#coding.code(row, this.#numbers, from, this.#codes, at);
+    const from = this.#layout.rows + row * this.#stride;
+    const first = this.#layout.codes + this.#stride / QUERY_CODES_PER_NUMBER;
+    const offset = first * CODES_PER_NUMBER + row * this.#stride;
+    this.#quantizer.code(row, this.#numbers, from, this.#codes, offset);
   }
 }

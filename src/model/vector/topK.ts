@@ -16,7 +16,7 @@ export function isBetter(a: ScoredItem, b: ScoredItem): boolean {
 /** Keeps the best `k` of all offered items. The worst of them is on top of a heap, since it is replaced first. */
 export class TopK {
   readonly #k: number;
-  readonly #kept = new Heap<ScoredItem>((a, b) => isBetter(b, a));
+  readonly #heap = new Heap<ScoredItem>((a, b) => isBetter(b, a));
   #threshold = Number.NEGATIVE_INFINITY;
 
   constructor(k: number) {
@@ -28,18 +28,18 @@ export class TopK {
     return this.#threshold;
   }
 
-  offer(found: ScoredItem): void {
-    if (this.#kept.size >= this.#k) {
-      const worst = this.#kept.peek();
-      if (worst === undefined || !isBetter(found, worst)) return;
-      this.#kept.pop();
+  offer(candidate: ScoredItem): void {
+    if (this.#heap.size >= this.#k) {
+      const worst = this.#heap.peek();
+      if (worst === undefined || !isBetter(candidate, worst)) return;
+      this.#heap.pop();
     }
-    this.#kept.push(found);
-    if (this.#kept.size === this.#k) this.#threshold = this.#kept.peek()?.score ?? this.#threshold;
+    this.#heap.push(candidate);
+    if (this.#heap.size === this.#k) this.#threshold = this.#heap.peek()?.score ?? this.#threshold;
   }
 
   /** The items kept, best first. */
   inOrder(): ScoredItem[] {
-    return this.#kept.inOrder().toReversed();
+    return this.#heap.inOrder().toReversed();
   }
 }

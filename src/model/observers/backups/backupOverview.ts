@@ -54,7 +54,7 @@ function countByCategory({ items }: Snapshot): ReadonlyMap<string, number> {
 function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: string): readonly ReplayStep[] {
   const ids = new Set(listIds(backup, category));
   const steps = new Map<Micros, ReplayStep>();
-  let replayed = 0;
+  let replayedCount = 0;
   for (const entry of listEntriesAfter(backup, log) ?? []) {
     const { operation, appendedAt } = entry;
     // An entry that was appended just before the backup may have been committed after it.
@@ -63,8 +63,8 @@ function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: str
     if (!isWrite(operation)) continue;
     if (operation.kind === "put" && isCounted(operation.payload, category)) ids.add(operation.id);
     else ids.delete(operation.id);
-    replayed += 1;
-    steps.set(to, { entry, to, backup, replayed, items: ids.size });
+    replayedCount += 1;
+    steps.set(to, { entry, to, backup, replayed: replayedCount, items: ids.size });
   }
   return [...steps.values()];
 }
@@ -101,17 +101,17 @@ function listRestorePoints(state: ClusterState, category: string): Pick<BackupOv
 
 type RecentWrites = Pick<BackupOverview, "writeTimes" | "omittedUntil">;
 
-/** Adds the writes of the current log to `before`, and keeps the newest writes that have no gap between them. */
-function listRecentWrites(state: ClusterState, before: RecentWrites): RecentWrites {
+/** Adds the writes of the current log to `previous`, and keeps the newest writes that have no gap between them. */
+function listRecentWrites(state: ClusterState, previous: RecentWrites): RecentWrites {
   const { snapshot, entries } = findCommittedLog(state);
-  const times = entries.flatMap(({ operation, requestId, appendedAt }) =>
+  const newWriteTimes = entries.flatMap(({ operation, requestId, appendedAt }) =>
     isWrite(operation) && !isBulkDelete(state, requestId) ? appendedAt : [],
   );
   const isCompacted = snapshot.lastIncludedIndex > (state.backups?.restoredIndex ?? 0);
-  const known = isCompacted ? times : [...before.writeTimes, ...times];
-  const writeTimes = known.slice(-MAX_REPLAY_POINTS);
-  const isCut = isCompacted || writeTimes.length < known.length;
-  return { writeTimes, omittedUntil: isCut ? (writeTimes[0] ?? state.now) : before.omittedUntil };
+  const allWriteTimes = isCompacted ? newWriteTimes : [...previous.writeTimes, ...newWriteTimes];
+  const writeTimes = allWriteTimes.slice(-MAX_REPLAY_POINTS);
+  const isTruncated = isCompacted || writeTimes.length < allWriteTimes.length;
+  return { writeTimes, omittedUntil: isTruncated ? (writeTimes[0] ?? state.now) : previous.omittedUntil };
 }
 
 /** The query chooses the category unless a bulk delete has named one. */
@@ -172,7 +172,7 @@ export class BackupRecorder {
     const hasProducts = state.workload.catalogue[0]?.drafts[0]?.payload.kind === "product";
     const defaultCategory = hasProducts ? productCategory : ALL_ITEMS;
     const category = deletion?.category ?? defaultCategory;
-    const unsupported = explainUnsupportedCommand(state.config, RESTORE_NEWEST);
+    const unsupportedReason = explainUnsupportedCommand(state.config, RESTORE_NEWEST);
     return {
       at: state.now,
       category,
@@ -185,9 +185,9 @@ export class BackupRecorder {
       })),
       ...listRecentWrites(state, this.#earlierWrites),
       schedule: findBackupSchedule(state),
-      backupProblem: (unsupported ?? validateBackup(state))?.message,
+      backupProblem: (unsupportedReason ?? validateBackup(state))?.message,
       discarded: monitorOf(state).discarded.count,
-      problem: (unsupported ?? validateRestore(state, RESTORE_NEWEST))?.message,
+      problem: (unsupportedReason ?? validateRestore(state, RESTORE_NEWEST))?.message,
       ...listRestorePoints(state, category),
     };
   }

@@ -119,14 +119,14 @@ function listKnownWrites({ acknowledged, ids }: DiscardedWrites): RangeSet {
   return subtractRanges(acknowledged, listForgottenIds(ids));
 }
 
-/** The writes that the current cluster should have, but that are neither in `kept` nor known to be lost. */
-function listNewLosses(writes: DiscardedWrites, kept: RangeSet): RangeSet {
-  return subtractRanges(listKnownWrites(writes), uniteRanges([kept, writes.givenUp, writes.lost]));
+/** The writes that the current cluster should have, but that are neither in `survivors` nor known to be lost. */
+function listNewLosses(writes: DiscardedWrites, survivors: RangeSet): RangeSet {
+  return subtractRanges(listKnownWrites(writes), uniteRanges([survivors, writes.givenUp, writes.lost]));
 }
 
 /** Returns how many of the new losses are restored writes, which the current cluster's ground truth does not track. */
-function recordLosses(writes: DiscardedWrites, kept: RangeSet): WriteTally {
-  const losses = listNewLosses(writes, kept);
+function recordLosses(writes: DiscardedWrites, survivors: RangeSet): WriteTally {
+  const losses = listNewLosses(writes, survivors);
   writes.lost = uniteRanges([writes.lost, losses]).slice(-MAX_RANGES);
   return tallyEntries(writes, intersectRanges(losses, writes.restored));
 }
@@ -162,8 +162,11 @@ export function createDiscardCounter(
   truth: GroundTruth,
   cluster: ClusterView,
 ): (data: RangeSet) => number {
-  const doomed = listNewLosses(writes, listSurvivors(writes, truth, cluster));
-  const candidates = subtractRanges(listKnownWrites(writes), uniteRanges([writes.lost, doomed, writes.bulkDeletes]));
+  const lostWrites = listNewLosses(writes, listSurvivors(writes, truth, cluster));
+  const candidates = subtractRanges(
+    listKnownWrites(writes),
+    uniteRanges([writes.lost, lostWrites, writes.bulkDeletes]),
+  );
   return (data) => countInRanges(subtractRanges(candidates, data));
 }
 
@@ -178,12 +181,12 @@ export function recordRestore(
   data: RangeSet,
   firstTerm: Term,
 ): WriteTally {
-  const doomed = recordLosses(writes, listSurvivors(writes, truth, cluster));
-  const known = listKnownWrites(writes);
-  writes.restored = intersectRanges(known, data);
-  writes.givenUp = subtractRanges(known, uniteRanges([data, writes.lost]));
+  const lostWrites = recordLosses(writes, listSurvivors(writes, truth, cluster));
+  const knownWrites = listKnownWrites(writes);
+  writes.restored = intersectRanges(knownWrites, data);
+  writes.givenUp = subtractRanges(knownWrites, uniteRanges([data, writes.lost]));
   writes.recovered = intersectRanges(writes.lost, data);
   writes.count = countInRanges(subtractRanges(writes.givenUp, writes.bulkDeletes));
   beginRestoredEpoch(writes.ids, firstTerm, cluster.now, data);
-  return doomed;
+  return lostWrites;
 }

@@ -31,7 +31,7 @@ export function restartMonitor(
   const { lineage } = monitor.truth;
   const { discarded } = monitor;
   const data = listRestoredIds(discarded.ids, backup, replayed.at(-1));
-  const doomed = recordRestore(discarded, monitor.truth, cluster, data, snapshot.lastIncludedTerm);
+  const lostWrites = recordRestore(discarded, monitor.truth, cluster, data, snapshot.lastIncludedTerm);
   recordRestoreOutcomes(monitor.receipts, discarded);
   // The new log continues the restored part of the old log, just as a new leader's log would.
   lineage.forget(snapshot.lastIncludedTerm);
@@ -41,5 +41,5 @@ export function restartMonitor(
   monitor.truth = { ...createGroundTruth(cluster.config.cluster, snapshot), lineage, isMixed };
   monitor.verdicts &&= restartVerdicts(monitor.verdicts, cluster, snapshot);
   monitor.customers?.own.clear();
-  return doomed;
+  return lostWrites;
 }

@@ -54,11 +54,11 @@ export class ControllerChecks {
 
   /** Call this after every command. */
   recordLinks({ controller, members, network, now }: ClusterView): void {
-    const cuts = members.map(({ id }) => [
+    const disconnections = members.map(({ id }) => [
       isDisconnected(network, id, CONTROLLER),
       isDisconnected(network, CONTROLLER, id),
     ]);
-    const links = [controller?.status, ...cuts].join();
+    const links = [controller?.status, ...disconnections].join();
     if (links !== this.linksSeen) this.calmSince = now;
     this.linksSeen = links;
   }
@@ -67,16 +67,16 @@ export class ControllerChecks {
     cluster: ClusterView,
     { id, disk }: Member,
     effects: readonly Effect[],
-    shown: ObservedState,
+    observed: ObservedState,
   ): ControllerViolation | undefined {
     const { now, controller } = cluster;
     this.followHealth(now);
-    if (shown.role === "leader" && shown.currentTerm === controller?.assignment.term) {
-      if (shown.commitIndex > this.commitIndex || shown.commitIndex >= lastLogIndex(disk)) {
+    if (observed.role === "leader" && observed.currentTerm === controller?.assignment.term) {
+      if (observed.commitIndex > this.commitIndex || observed.commitIndex >= lastLogIndex(disk)) {
         this.stalledSince = now;
         this.progressAt = now;
       }
-      this.commitIndex = shown.commitIndex;
+      this.commitIndex = observed.commitIndex;
     }
     const message = this.leases.observe(id, effects);
     if (message !== undefined) return { name: "LeaseSafety", since: now, message, excuse: "" };
@@ -112,7 +112,7 @@ export class ControllerChecks {
   private listCompany(cluster: ClusterView, id: ReplicaId): readonly ReplicaId[] {
     const { connected } = present(readControllerFacts(cluster), "a controller");
     return connected.includes(id)
-      ? this.health.companyOf(id, cluster.now).filter((other) => connected.includes(other))
+      ? this.health.companyOf(id, cluster.now).filter((replica) => connected.includes(replica))
       : [];
   }
 
@@ -120,12 +120,12 @@ export class ControllerChecks {
     return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : TOO_BUSY;
   }
 
-  private checkStability(cluster: ClusterView, id: ReplicaId, what: string): ControllerViolation | undefined {
+  private checkStability(cluster: ClusterView, id: ReplicaId, causeText: string): ControllerViolation | undefined {
     this.followHealth(cluster.now);
     const { failoverAfter, lease = ZERO } = this.config;
     const since = timeBefore(cluster.now, later(failoverAfter, lease));
     if (this.calmSince > since || this.listCompany(cluster, id).length === 0) return undefined;
-    const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${what}.`;
+    const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${causeText}.`;
     return { name: "LeaderStability", since, message, excuse: this.excuseOverload([id], since) };
   }
 
@@ -140,31 +140,32 @@ export class ControllerChecks {
     if (now - this.stalledSince < pingInterval) return undefined;
     const { leader, members } = present(cluster.controller, "a controller").assignment;
     const { eligible } = present(readControllerFacts(cluster), "a controller");
-    const heard = listRunningReplicas(cluster).filter((id) => !isDisconnected(network, id, CONTROLLER));
-    const appointable = heard.filter((id) => eligible.includes(id));
-    const companies = (appointable.includes(leader) ? [leader] : appointable).map((id) =>
+    const connectedReplicas = listRunningReplicas(cluster).filter((id) => !isDisconnected(network, id, CONTROLLER));
+    const appointable = connectedReplicas.filter((id) => eligible.includes(id));
+    const reachableSets = (appointable.includes(leader) ? [leader] : appointable).map((id) =>
       this.listCompany(cluster, id),
     );
-    const [company] = companies;
+    const [reachableReplicas] = reachableSets;
     // Followers keep a failsafe leader in office, although it cannot change its in-sync set.
-    const isFailsafe = failsafe === true && !heard.includes(leader) && listRunningReplicas(cluster).includes(leader);
+    const isFailsafe =
+      failsafe === true && !connectedReplicas.includes(leader) && listRunningReplicas(cluster).includes(leader);
     if (
       isFailsafe ||
-      company === undefined ||
-      companies.some(({ length }) => length < minimumInSync(config.cluster, members.voters.length))
+      reachableReplicas === undefined ||
+      reachableSets.some(({ length }) => length < minimumInSync(config.cluster, members.voters.length))
     ) {
       this.stalledSince = now;
       return undefined;
     }
-    const awaitsLag = heard.some((id) => !company.includes(id));
+    const awaitsLag = connectedReplicas.some((id) => !reachableReplicas.includes(id));
     const loops = inSyncChanges === undefined ? 0 : 2 * pingInterval;
     const detection = findAppointmentDelay(this.config) + pingRoundOf(this.config);
     const timeouts = detection + demoteAfter + loops + (awaitsLag ? maxLag : 0);
     const since = later(this.stalledSince, this.calmSince);
     if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;
     this.stalledSince = now;
-    const who = formatList(["The controller", ...company.map(nameOf)]);
-    const message = `${who} have been healthy and connected for ${toSeconds(between(since, now))} s without a leader that could commit.`;
-    return { name: "Liveness", since, message, excuse: this.excuseOverload(company, since) };
+    const names = formatList(["The controller", ...reachableReplicas.map(nameOf)]);
+    const message = `${names} have been healthy and connected for ${toSeconds(between(since, now))} s without a leader that could commit.`;
+    return { name: "Liveness", since, message, excuse: this.excuseOverload(reachableReplicas, since) };
   }
 }

@@ -20,7 +20,7 @@ import { allMembersOf } from "../../protocol/membership/membership.ts";
 function isDisconnectInFlight({ queue }: ClusterView, id: ReplicaId): boolean {
   return queue
     .unordered()
-    .some((one) => one.kind === "message" && one.from === id && one.message.kind === "connectionClosed");
+    .some((input) => input.kind === "message" && input.from === id && input.message.kind === "connectionClosed");
 }
 
 function listSilences(
@@ -28,12 +28,14 @@ function listSilences(
   controller: HostedController,
   config: ControllerConfig,
 ): readonly Countdown[] {
-  const pinging = listRunningReplicas(cluster).filter((id) => !isDisconnected(cluster.network, id, CONTROLLER));
+  const connectedReplicas = listRunningReplicas(cluster).filter(
+    (id) => !isDisconnected(cluster.network, id, CONTROLLER),
+  );
   // A controller that hears nobody decides nothing.
-  if (controller.status !== "up" || pinging.length === 0) return [];
+  if (controller.status !== "up" || connectedReplicas.length === 0) return [];
   return allMembersOf(controller.assignment.members).flatMap((replicaId): readonly Countdown[] => {
     const contact = controller.contacts.get(replicaId);
-    if (contact === undefined || contact.isDown || pinging.includes(replicaId)) return [];
+    if (contact === undefined || contact.isDown || connectedReplicas.includes(replicaId)) return [];
     if (!holdsLease(controller, config, replicaId) && isDisconnectInFlight(cluster, replicaId)) return [];
     const endsAt = findSilenceDeadline(controller, config, replicaId, contact.heardAt, cluster.now);
     return [{ kind: "silence", replicaId, since: contact.heardAt, endsAt }];
@@ -72,8 +74,8 @@ function isAverted(cluster: ClusterView, { assignment }: HostedController, { kin
   const { failsafe, lease } = cluster.config.cluster.controller ?? {};
   if (failsafe !== true || lease === undefined || replicaId !== assignment.leader || kind === "demotion") return false;
   const reachable = filterReachable(cluster, replicaId, listRunningReplicas(cluster));
-  const leads = cluster.members.some(({ id, status }) => id === replicaId && status.role === "leader");
-  return leads && allMembersOf(assignment.members).every((id) => reachable.includes(id));
+  const isLeader = cluster.members.some(({ id, status }) => id === replicaId && status.role === "leader");
+  return isLeader && allMembersOf(assignment.members).every((id) => reachable.includes(id));
 }
 
 /** The sticky clients that would not get to `leader`. */
@@ -84,12 +86,12 @@ export function listHeldClients(cluster: ClusterView, leader: ReplicaId | undefi
     if (reconnect !== undefined && now < reconnect.at)
       return [{ clientId, replicaId: reconnect.lost, isReconnecting: true }];
     const member = members.find(({ id }) => id === believedLeader);
-    const isCut =
+    const isUnreachable =
       isDisconnected(network, clientId, believedLeader) || isDisconnected(network, believedLeader, clientId);
-    const refuses = running.includes(believedLeader)
+    const isRefusing = running.includes(believedLeader)
       ? member?.status.role !== "leader"
       : !member?.alive && member?.refuses;
-    return believedLeader === leader || (refuses && !isCut)
+    return believedLeader === leader || (isRefusing && !isUnreachable)
       ? []
       : [{ clientId, replicaId: believedLeader, isReconnecting: false }];
   });
@@ -110,7 +112,17 @@ export function buildControllerPart(cluster: ClusterView): { readonly controller
     .filter((countdown) => !isAverted(cluster, controller, countdown))
     .sort((a, b) => a.endsAt - b.endsAt);
   const { status, assignment, placement } = controller;
-  const placed = placement && { group: placement.group };
-  const held = config.client === "sticky" && { heldClients: listHeldClients(cluster, assignment.leader) };
-  return { controller: { ...facts, ...placed, ...held, status, assignment, down: listDown(controller), countdowns } };
+  const placementFields = placement && { group: placement.group };
+  const stickyFields = config.client === "sticky" && { heldClients: listHeldClients(cluster, assignment.leader) };
+  return {
+    controller: {
+      ...facts,
+      ...placementFields,
+      ...stickyFields,
+      status,
+      assignment,
+      down: listDown(controller),
+      countdowns,
+    },
+  };
 }

@@ -16,21 +16,26 @@ import {
 } from "./versionRecords.ts";
 
 function readSnapshot({ id, records }: ItemTrace, { items }: Snapshot): VersionRecord | undefined {
-  const item = items.find((one) => one.id === id);
+  const item = items.find((candidate) => candidate.id === id);
   return item && resolveItem(records, item);
 }
 
-function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, own: LeaderlessDisk): DiskCopy {
+function readLeaderlessDisk(trace: ItemTrace, { alive, disk }: Member, leaderlessDisk: LeaderlessDisk): DiskCopy {
   const { id, records } = trace;
-  const held = own.versions.get(id);
-  const siblings = held?.map((stored) => resolveStored(records, stored)) ?? [];
-  const visible = visibleItems(held ?? [], own.rule).map((item) => resolveItem(records, item));
-  const fallback = held === undefined ? readSnapshot(trace, disk.snapshot) : siblings.at(-1);
-  const shown = visible.length > 0 || fallback === undefined ? [...new Set(visible)] : [fallback];
-  const hints = own.hints
+  const storedVersions = leaderlessDisk.versions.get(id);
+  const siblings = storedVersions?.map((stored) => resolveStored(records, stored)) ?? [];
+  const visible = visibleItems(storedVersions ?? [], leaderlessDisk.rule).map((item) => resolveItem(records, item));
+  const fallback = storedVersions === undefined ? readSnapshot(trace, disk.snapshot) : siblings.at(-1);
+  const visibleRecords = visible.length > 0 || fallback === undefined ? [...new Set(visible)] : [fallback];
+  const hints = leaderlessDisk.hints
     .filter(({ stored }) => stored.id === id)
     .map(({ to, stored }) => ({ to, version: resolveStored(records, stored).version }));
-  return { copy: { applied: toVersions(shown), logged: [], hints, isStopped: !alive }, shown, entries: [], siblings };
+  return {
+    copy: { applied: toVersions(visibleRecords), logged: [], hints, isStopped: !alive },
+    shown: visibleRecords,
+    entries: [],
+    siblings,
+  };
 }
 
 export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogIndex, lineage: LogAncestry): DiskCopy {
@@ -39,16 +44,23 @@ export function readDiskCopy(trace: ItemTrace, member: Member, lastApplied: LogI
   const entries = disk.entries
     .filter((entry) => isEntryOf(trace.id, entry))
     .map((entry) => ({ index: entry.index, record: resolveEntry(trace.records, entry) }));
-  const logged = entries.filter(({ index }) => alive && index > lastApplied).map(({ record }) => record.version);
+  const loggedVersions = entries
+    .filter(({ index }) => alive && index > lastApplied)
+    .map(({ record }) => record.version);
   // A snapshot keeps no trace of a delete.
   const isFoldedDelete = ({ version, positions }: VersionRecord): boolean =>
     version.payload === undefined && positions.some((position) => lineage.isFolded(disk.snapshot, position));
   const applied =
-    entries.at(-1 - logged.length)?.record ??
+    entries.at(-1 - loggedVersions.length)?.record ??
     readSnapshot(trace, disk.snapshot) ??
     findNewest(trace.records.filter(isFoldedDelete));
-  const shown = applied === undefined ? [] : [applied];
-  return { copy: { applied: toVersions(shown), logged, hints: [], isStopped: !alive }, shown, entries, siblings: [] };
+  const visibleRecords = applied === undefined ? [] : [applied];
+  return {
+    copy: { applied: toVersions(visibleRecords), logged: loggedVersions, hints: [], isStopped: !alive },
+    shown: visibleRecords,
+    entries,
+    siblings: [],
+  };
 }
 
 /** False if the change certainly leaves the item alone, so that the disk need not be read again. */

@@ -16,7 +16,7 @@ const LOST_LABEL_DURATION = millis(400);
 
 type LossFinder = (record: VersionRecord) => "atRisk" | VersionRecord["loss"];
 
-interface Situation {
+interface FrameContext {
   readonly state: ClusterState;
   readonly trace: ItemTrace;
   readonly findLoss: LossFinder;
@@ -27,47 +27,52 @@ interface Situation {
 function createLossFinder(state: ClusterState): LossFinder {
   const monitor = monitorOf(state);
   const { doomed, pending } = computeLosses(state, monitor);
-  const lost = [...doomed, ...monitor.receipts.flatMap(({ isLost, write }) => (isLost ? write : []))];
+  const lostWrites = [...doomed, ...monitor.receipts.flatMap(({ isLost, write }) => (isLost ? write : []))];
   const losses = new Map([
-    ...lost.map(({ requestId }) => [requestId, "lost"] as const),
+    ...lostWrites.map(({ requestId }) => [requestId, "lost"] as const),
     ...pending.map(({ requestId }) => [requestId, "atRisk"] as const),
   ]);
   return ({ requestId, loss }) => losses.get(requestId) ?? loss;
 }
 
-function hasSeen(later: VersionRecord, { positions }: VersionRecord): boolean {
-  return positions.every((position) => causallyFollows(later, position));
+function hasSeen(laterRecord: VersionRecord, { positions }: VersionRecord): boolean {
+  return positions.every((position) => causallyFollows(laterRecord, position));
 }
 
 function findConflict({ replicas }: ItemTrace): readonly VersionRecord[] {
-  const held = [...new Set([...replicas.values()].flatMap(({ disk }) => disk.siblings))];
-  const heads = held.filter((record) => !held.some((other) => other !== record && hasSeen(other, record)));
+  const siblingRecords = [...new Set([...replicas.values()].flatMap(({ disk }) => disk.siblings))];
+  const heads = siblingRecords.filter(
+    (record) => !siblingRecords.some((otherRecord) => otherRecord !== record && hasSeen(otherRecord, record)),
+  );
   return heads.length > 1 ? heads.sort(compareRecords).reverse() : [];
 }
 
 /** True if a disk has the write or, without a log, a write with a later stamp. */
-function isOnDisk({ state, trace }: Situation, { positions }: VersionRecord): boolean {
+function isOnDisk({ state, trace }: FrameContext, { positions }: VersionRecord): boolean {
   const { lineage } = monitorOf(state).truth;
   return state.members.some(
-    ({ id, disk }) => trace.replicas.has(id) && positions.some((one) => hasWrite(lineage, disk, trace.id, one)),
+    ({ id, disk }) =>
+      trace.replicas.has(id) && positions.some((position) => hasWrite(lineage, disk, trace.id, position)),
   );
 }
 
 /** The first later write that has taken effect. A version in a conflict is not replaced while a replica shows it. */
-function findReplacement(situation: Situation, record: VersionRecord): VersionRecord | undefined {
-  const { state, trace, findLoss, conflict } = situation;
+function findReplacement(context: FrameContext, record: VersionRecord): VersionRecord | undefined {
+  const { state, trace, findLoss, conflict } = context;
   const disks = [...trace.replicas.values()].map(({ disk }) => disk);
-  const isShown = (one: VersionRecord): boolean => disks.some(({ shown }) => shown.includes(one));
+  const isShown = (candidate: VersionRecord): boolean => disks.some(({ shown }) => shown.includes(candidate));
   if (conflict.includes(record)) return isShown(record) ? undefined : conflict.find(isShown);
-  if (!record.isAcknowledged && !isOnDisk(situation, record)) return undefined;
+  if (!record.isAcknowledged && !isOnDisk(context, record)) return undefined;
   const keepsSiblings = state.members.some(({ disk }) => (disk.peerDisk?.rule ?? "lastWrite") !== "lastWrite");
   const applied = disks.flatMap(({ shown, copy }) => (copy.isStopped ? [] : shown));
   return trace.records
-    .filter((later) => compareRecords(later, record) > 0 && (!keepsSiblings || hasSeen(later, record)))
     .filter(
-      (later) =>
-        (later.isAcknowledged || (applied.includes(later) && !applied.includes(record))) &&
-        findLoss(later) === undefined,
+      (laterRecord) => compareRecords(laterRecord, record) > 0 && (!keepsSiblings || hasSeen(laterRecord, record)),
+    )
+    .filter(
+      (laterRecord) =>
+        (laterRecord.isAcknowledged || (applied.includes(laterRecord) && !applied.includes(record))) &&
+        findLoss(laterRecord) === undefined,
     )
     .sort(compareRecords)[0];
 }
@@ -77,53 +82,66 @@ function isAcknowledgedDelete({ version, isAcknowledged }: VersionRecord): boole
 }
 
 /** A tombstone expires, and leaves the item absent. */
-function shows({ shown }: DiskCopy, record: VersionRecord): boolean {
+function isVisibleOn({ shown }: DiskCopy, record: VersionRecord): boolean {
   return shown.length === 0 ? isAcknowledgedDelete(record) : shown.includes(record);
 }
 
-function findFate(situation: Situation, { outcome }: SentWrite, record: VersionRecord, isReplaced: boolean): WriteFate {
+function findFate(
+  context: FrameContext,
+  { outcome }: SentWrite,
+  record: VersionRecord,
+  isReplaced: boolean,
+): WriteFate {
   if (outcome === "pending") return "waiting";
   if (outcome === "failed" || outcome === "skipped") return "refused";
-  const loss = situation.findLoss(record);
+  const loss = context.findLoss(record);
   if (loss !== undefined) return loss;
-  const disks = [...situation.trace.replicas.values()].map(({ disk }) => disk);
+  const disks = [...context.trace.replicas.values()].map(({ disk }) => disk);
   // The end of a stopped replica's log may never have been committed.
   const hasTakenEffect = record.isAcknowledged || disks.some(({ copy }) => !copy.isStopped);
   if (isReplaced && !disks.every(({ shown }) => shown.includes(record))) return "replaced";
-  if (hasTakenEffect && disks.every((disk) => shows(disk, record))) return "everywhere";
+  if (hasTakenEffect && disks.every((disk) => isVisibleOn(disk, record))) return "everywhere";
   const hasExpired =
-    isAcknowledgedDelete(record) && !hasLeader(situation.state.config.cluster) && !isOnDisk(situation, record);
+    isAcknowledgedDelete(record) && !hasLeader(context.state.config.cluster) && !isOnDisk(context, record);
   if (hasExpired && disks.some(({ copy, shown }) => !copy.isStopped && shown.length > 0)) return "resurrected";
   if (outcome === "acknowledged") return "spreading";
-  return record.positions.length > 0 && !isOnDisk(situation, record) ? "rolledBack" : "unknown";
+  return record.positions.length > 0 && !isOnDisk(context, record) ? "rolledBack" : "unknown";
 }
 
-function describeWrite(situation: Situation, write: SentWrite): readonly ItemWrite[] {
-  const { records, replicas } = situation.trace;
+function describeWrite(context: FrameContext, write: SentWrite): readonly ItemWrite[] {
+  const { records, replicas } = context.trace;
   const record = records.findLast(({ version }) => version === write.version);
   if (record === undefined) return [];
   const holders = [...replicas]
-    .filter(([, { disk }]) => shows(disk, record) || disk.copy.logged.includes(record.version))
+    .filter(([, { disk }]) => isVisibleOn(disk, record) || disk.copy.logged.includes(record.version))
     .map(([id]) => id);
-  const replacement = findReplacement(situation, record);
-  const fate = findFate(situation, write, record, replacement !== undefined);
-  const by = fate === "replaced" ? replacement : undefined;
+  const replacement = findReplacement(context, record);
+  const fate = findFate(context, write, record, replacement !== undefined);
+  const replacedBy = fate === "replaced" ? replacement : undefined;
   return [
-    { ...write, fate, holders, replacedBy: by?.version, wasConcurrent: by !== undefined && !hasSeen(by, record) },
+    {
+      ...write,
+      fate,
+      holders,
+      replacedBy: replacedBy?.version,
+      wasConcurrent: replacedBy !== undefined && !hasSeen(replacedBy, record),
+    },
   ];
 }
 
 /** `now` is the time of the whole run, which may be ahead of a shard's own. */
 export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: number, now: Micros): FollowedItem {
   const { id, records, latest, step, stepCount, hasLaterFault } = trace;
-  const situation = { state, trace, findLoss: createLossFinder(state), conflict: findConflict(trace) };
-  const { conflict, findLoss } = situation;
+  const context = { state, trace, findLoss: createLossFinder(state), conflict: findConflict(trace) };
+  const { conflict, findLoss } = context;
   const newest = findNewest(records.filter((record) => record.isAcknowledged && findLoss(record) === undefined));
-  const isStale = (shown: readonly VersionRecord[]): boolean =>
-    newest !== undefined && isOlderThan(records, shown, newest) && !shown.some((one) => conflict.includes(one));
+  const isStale = (visibleRecords: readonly VersionRecord[]): boolean =>
+    newest !== undefined &&
+    isOlderThan(records, visibleRecords, newest) &&
+    !visibleRecords.some((record) => conflict.includes(record));
   const operations = [...trace.operations.values()].map(({ operation }) => operation);
   const first = operations.findIndex(({ isBackground }) => !isBackground);
-  const lost = trace.lostFlights.filter(({ lostAt }) => lostAt + LOST_LABEL_DURATION > now);
+  const recentLosses = trace.lostFlights.filter(({ lostAt }) => lostAt + LOST_LABEL_DURATION > now);
   const position = trace.steps.get(stepCount);
   return {
     ...{ id, shard, latest, step, stepCount, hasLaterFault },
@@ -135,9 +153,9 @@ export function buildFollowedItem(state: ClusterState, trace: ItemTrace, shard: 
       writer: disk.shown[0]?.positions.at(-1)?.stamp?.coordinator,
     })),
     conflict: toVersions(conflict),
-    messages: [...listMessagesInFlight(trace), ...lost.map(({ message }) => message)],
+    messages: [...listMessagesInFlight(trace), ...recentLosses.map(({ message }) => message)],
     operations: (first < 0 ? [] : operations.slice(first)).flatMap((operation): FollowedItem["operations"] =>
-      operation.kind === "read" ? [operation] : describeWrite(situation, operation),
+      operation.kind === "read" ? [operation] : describeWrite(context, operation),
     ),
     isAtStep: position?.at === now && position.event === state.counters.eventsProcessed,
   };

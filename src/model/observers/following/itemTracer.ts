@@ -46,7 +46,7 @@ function findRejection(flight: InFlightMessage | undefined, effects: StepRecord[
 export class ItemTracer {
   readonly #state: ClusterState;
   readonly #trace: ItemTrace;
-  #open: OpenEvent | undefined;
+  #openEvent: OpenEvent | undefined;
 
   /** Without `saved`, the run must not have begun. */
   constructor(state: ClusterState, id: string, saved?: ItemTrace) {
@@ -68,11 +68,11 @@ export class ItemTracer {
 
   /** Call this only between events. */
   read(): ItemTrace {
-    const [trace, open] = [this.#trace, this.#open];
-    this.#open = undefined;
-    const step = open?.examine(open.flights);
-    if (open === undefined || step === undefined) return trace;
-    const position = { ...open.position, isFault: step.kind === "fault" };
+    const [trace, openEvent] = [this.#trace, this.#openEvent];
+    this.#openEvent = undefined;
+    const step = openEvent?.examine(openEvent.flights);
+    if (openEvent === undefined || step === undefined) return trace;
+    const position = { ...openEvent.position, isFault: step.kind === "fault" };
     // A seek cannot stop between the commands of one instant.
     if (!deepEqual(trace.steps.get(trace.stepCount), position)) trace.stepCount += 1;
     remember(trace.steps, trace.stepCount, position);
@@ -84,18 +84,18 @@ export class ItemTracer {
 
   #begin(actor: Address | undefined, examine: OpenEvent["examine"]): void {
     const { now: at, counters } = this.#state;
-    this.#open = { actor, position: { at, event: counters.eventsProcessed }, flights: [], examine };
+    this.#openEvent = { actor, position: { at, event: counters.eventsProcessed }, flights: [], examine };
   }
 
   #noteMessage(flight: Flights[number]): void {
-    const open = this.#open;
+    const openEvent = this.#openEvent;
     const isNew = flight.sentAt === this.#state.now;
-    if (isNew && open?.actor === flight.from && open.position.at === flight.sentAt) {
-      open.flights.push(flight);
+    if (isNew && openEvent?.actor === flight.from && openEvent.position.at === flight.sentAt) {
+      openEvent.flights.push(flight);
       return;
     }
     // A command drops, delays and duplicates messages before its other effects are complete.
-    const trace = open?.actor === undefined ? this.#trace : this.read();
+    const trace = openEvent?.actor === undefined ? this.#trace : this.read();
     if ("lostAt" in flight) trackLoss(trace, this.#state, flight);
     else if (!trace.flights.has(flight.id)) trackSending(trace, this.#state, flight);
   }
@@ -109,16 +109,17 @@ export class ItemTracer {
     const received = trackDelivery(trace, flight);
     const changed = trackOperations(trace, this.#state, clientId, record, received?.records ?? []);
     this.#begin(clientId, (flights) => {
-      const sent = this.#trackSending(flights);
-      const news = [received, ...sent].find((event) => event?.isNews)?.message.requestId;
-      const traced = changed ?? (news === undefined ? undefined : trace.operations.get(news));
-      if (traced === undefined || traced.operation.isBackground) return undefined;
-      const { operation } = traced;
+      const sentEvents = this.#trackSending(flights);
+      const changedRequestId = [received, ...sentEvents].find((event) => event?.isNews)?.message.requestId;
+      const operationTrace =
+        changed ?? (changedRequestId === undefined ? undefined : trace.operations.get(changedRequestId));
+      if (operationTrace === undefined || operationTrace.operation.isBackground) return undefined;
+      const { operation } = operationTrace;
       // A client ignores a second answer.
       if (changed === undefined && operation.outcome !== "pending") return undefined;
       const isOwn = ({ requestId }: ItemMessage): boolean => requestId === operation.requestId;
       const reply = received && isOwn(received.message) ? received.message : undefined;
-      return { kind: "client", operation, received: reply, sent: toMessages(sent).filter(isOwn) };
+      return { kind: "client", operation, received: reply, sent: toMessages(sentEvents).filter(isOwn) };
     });
   }
 
@@ -128,64 +129,75 @@ export class ItemTracer {
     if (replica === undefined || member === undefined) return;
     const received = trackDelivery(trace, flight);
     const { lastApplied, role, lateBy } = shown;
-    const before = replica.disk;
+    const diskBefore = replica.disk;
     const changes = effects.flatMap((effect) => (effect.kind === "persist" ? effect.change : []));
     const mayChange =
-      (before.copy.logged.length > 0 && lastApplied !== replica.lastApplied) ||
-      changes.some((change) => mayChangeCopy(trace.id, before, change));
+      (diskBefore.copy.logged.length > 0 && lastApplied !== replica.lastApplied) ||
+      changes.some((change) => mayChangeCopy(trace.id, diskBefore, change));
     replica.lastApplied = lastApplied;
     const isLeader = role === "leader";
     const isQueued = member.conditions.paused || lateBy > 0;
-    const becameLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
+    const hasBecomeLeader = effects.some((effect) => effect.kind === "report" && effect.event.kind === "becameLeader");
     this.#begin(replicaId, (flights) => {
-      const after = mayChange ? this.#readDisk(member, lastApplied) : before;
-      replica.disk = after;
+      const diskAfter = mayChange ? this.#readDisk(member, lastApplied) : diskBefore;
+      replica.disk = diskAfter;
       if (mayChange && !isLeader)
-        replica.unconfirmed = after.entries.filter(
+        replica.unconfirmed = diskAfter.entries.filter(
           ({ record }) =>
-            replica.unconfirmed.some((one) => one.record === record) ||
-            !before.entries.some((one) => one.record === record),
+            replica.unconfirmed.some((write) => write.record === record) ||
+            !diskBefore.entries.some((entry) => entry.record === record),
         );
-      const sent = this.#trackSending(flights);
-      const news = [received ?? [], sent].flat().filter(({ isNews }) => isNews);
-      const hasChanged = !deepEqual(before.copy, after.copy);
-      if (news.length === 0 && !hasChanged && !(becameLeader && this.#isUnfinished())) return undefined;
+      const sentEvents = this.#trackSending(flights);
+      const newEvents = [received ?? [], sentEvents].flat().filter(({ isNews }) => isNews);
+      const hasChanged = !deepEqual(diskBefore.copy, diskAfter.copy);
+      if (newEvents.length === 0 && !hasChanged && !(hasBecomeLeader && this.#isUnfinished())) return undefined;
       const isTruncated = changes.some(({ kind }) => kind === "truncate");
-      const rolledBack = before.entries
-        .filter(({ record }) => isTruncated && !after.entries.some((one) => one.record === record))
+      const rolledBack = diskBefore.entries
+        .filter(({ record }) => isTruncated && !diskAfter.entries.some((entry) => entry.record === record))
         .map(({ record }) => record.version);
       const step: ItemStep = {
-        ...{ kind: "replica", replicaId, isLeader, becameLeader, isQueued, rolledBack },
+        ...{ kind: "replica", replicaId, isLeader, becameLeader: hasBecomeLeader, isQueued, rolledBack },
         rejection: findRejection(flight, effects),
-        ...{ before: before.copy, after: after.copy, received: received?.message, sent: toMessages(sent) },
+        ...{
+          before: diskBefore.copy,
+          after: diskAfter.copy,
+          received: received?.message,
+          sent: toMessages(sentEvents),
+        },
       };
-      if (!this.#isBackground(toMessages(news), before, after)) return step;
+      if (!this.#isBackground(toMessages(newEvents), diskBefore, diskAfter)) return step;
       trackAfterRead(trace, { ...step, received: undefined });
       return undefined;
     });
   }
 
   /** True if an event belongs to the other traffic, which began the latest operation, and moves no write of the user. */
-  #isBackground(messages: readonly ItemMessage[], before: DiskCopy, after: DiskCopy): boolean {
+  #isBackground(messages: readonly ItemMessage[], diskBefore: DiskCopy, diskAfter: DiskCopy): boolean {
     const operations = [...this.#trace.operations.values()].map(({ operation }) => operation);
     if (operations.at(-1)?.isBackground === false) return false;
-    const moved = [
+    const transferredVersions = [
       ...messages.flatMap(({ role, versions }) => (role === "answer" ? [] : versions)),
-      ...after.copy.applied.filter((version) => !before.copy.applied.includes(version)),
+      ...diskAfter.copy.applied.filter((version) => !diskBefore.copy.applied.includes(version)),
     ];
     return !operations.some(
-      (one) =>
-        !one.isBackground && (one.outcome === "pending" || (one.kind === "write" && moved.includes(one.version))),
+      (operation) =>
+        !operation.isBackground &&
+        (operation.outcome === "pending" ||
+          (operation.kind === "write" && transferredVersions.includes(operation.version))),
     );
   }
 
   /** True while the user's operation is open, or the replicas differ after one. */
   #isUnfinished(): boolean {
     const { operations, replicas, flights } = this.#trace;
-    const own = [...operations.values()].filter(({ operation }) => !operation.isBackground);
+    const foregroundOperations = [...operations.values()].filter(({ operation }) => !operation.isBackground);
     const copies = [...replicas.values()].map(({ disk }) => disk.copy);
-    const differ = copies.some(({ applied, logged }) => logged.length > 0 || !deepEqual(applied, copies[0]?.applied));
-    return own.some(({ operation }) => differ || flights.size > 0 || operation.outcome === "pending");
+    const doCopiesDiffer = copies.some(
+      ({ applied, logged }) => logged.length > 0 || !deepEqual(applied, copies[0]?.applied),
+    );
+    return foregroundOperations.some(
+      ({ operation }) => doCopiesDiffer || flights.size > 0 || operation.outcome === "pending",
+    );
   }
 
   #noteFact(event: ClusterEvent): void {
@@ -203,7 +215,7 @@ export class ItemTracer {
 
   #beginMembershipChange(): void {
     // An open command reads the disks anyway.
-    if (this.#open !== undefined && this.#open.actor === undefined) return;
+    if (this.#openEvent !== undefined && this.#openEvent.actor === undefined) return;
     this.read();
     this.#begin(undefined, () => void this.#readDisks());
   }
@@ -226,10 +238,10 @@ export class ItemTracer {
 
   #noteRestore({ items }: Snapshot): void {
     const { id, records } = this.#trace;
-    const restored = items.filter((item) => item.id === id).map((item) => resolveItem(records, item));
+    const restoredRecords = items.filter((item) => item.id === id).map((item) => resolveItem(records, item));
     for (const record of records) {
-      if (restored.includes(record)) record.loss = undefined;
-      else if (record.isAcknowledged && isOlderThan(records, restored, record)) record.loss ??= "discarded";
+      if (restoredRecords.includes(record)) record.loss = undefined;
+      else if (record.isAcknowledged && isOlderThan(records, restoredRecords, record)) record.loss ??= "discarded";
     }
   }
 
@@ -241,8 +253,9 @@ export class ItemTracer {
     const { replicas } = this.#trace;
     for (const member of this.#state.members) {
       const { id, incarnation, status } = member;
-      const known = replicas.get(id);
-      const { lastApplied, unconfirmed } = known?.incarnation === incarnation ? known : { ...status, unconfirmed: [] };
+      const existing = replicas.get(id);
+      const { lastApplied, unconfirmed } =
+        existing?.incarnation === incarnation ? existing : { ...status, unconfirmed: [] };
       if (this.#state.group?.left.includes(id)) replicas.delete(id);
       else replicas.set(id, { incarnation, lastApplied, unconfirmed, disk: this.#readDisk(member, lastApplied) });
     }

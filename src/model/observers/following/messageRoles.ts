@@ -57,17 +57,17 @@ function explainAppend(
   { from, to }: InFlightMessage,
   { entries, leaderCommit, prevLogIndex }: AppendEntries,
 ): Meaning | undefined {
-  const carried = entries.filter((entry) => isEntryOf(trace.id, entry));
-  if (carried.length > 0) {
-    const records = carried.map((entry) => resolveEntry(trace.records, entry)).reverse();
-    return { role: "copy", records, needsCommit: carried.some(({ index }) => index > leaderCommit) };
+  const itemEntries = entries.filter((entry) => isEntryOf(trace.id, entry));
+  if (itemEntries.length > 0) {
+    const records = itemEntries.map((entry) => resolveEntry(trace.records, entry)).reverse();
+    return { role: "copy", records, needsCommit: itemEntries.some(({ index }) => index > leaderCommit) };
   }
   const follower = findReplicaTrace(trace, to);
   const log = isReplica(to) ? members[slotOf(to)]?.disk : undefined;
   if (follower === undefined || log === undefined || follower.disk.copy.isStopped) return undefined;
   const conflict = entries.find(({ index, term }) => (termAt(log, index) ?? term) !== term);
-  const doomed = conflict && follower.disk.entries.findLast(({ index }) => index >= conflict.index);
-  if (doomed !== undefined) return { role: "rollback", records: [doomed.record] };
+  const conflictingWrite = conflict && follower.disk.entries.findLast(({ index }) => index >= conflict.index);
+  if (conflictingWrite !== undefined) return { role: "rollback", records: [conflictingWrite.record] };
   const upTo = Math.min(leaderCommit, prevLogIndex);
   const committed = findReplicaTrace(trace, from)?.disk.entries.findLast(({ index }) => index <= upTo);
   if (committed === undefined || committed.index <= follower.lastApplied) return undefined;
@@ -82,7 +82,7 @@ function explainAppend(
 export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: InFlightMessage): Meaning | undefined {
   const { id, records, questions } = trace;
   const { from, to, message } = flight;
-  const ask = (topic: string, meaning: Meaning = { role: "read", records: [], topic }): Meaning => {
+  const trackQuestion = (topic: string, meaning: Meaning = { role: "read", records: [], topic }): Meaning => {
     remember(questions, `${from} ${to} ${topic}`, meaning.records);
     return meaning;
   };
@@ -96,26 +96,29 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
       const { requestId: topic } = message;
       const operation = trace.operations.get(topic)?.operation;
       if (operation === undefined) return undefined;
-      const written = operation.kind === "write" ? [resolveRequest(records, topic, operation.version.payload)] : [];
-      if (message.kind !== "clientReply") return { role: operation.kind, records: written, topic };
+      const writtenRecords =
+        operation.kind === "write" ? [resolveRequest(records, topic, operation.version.payload)] : [];
+      if (message.kind !== "clientReply") return { role: operation.kind, records: writtenRecords, topic };
       return message.answer.kind === "answered"
         ? { role: "answer", records: resolveAnswer(trace, message.answer.answer), topic }
-        : { role: message.answer.kind, records: written, topic };
+        : { role: message.answer.kind, records: writtenRecords, topic };
     }
     case "appendEntries":
       return explainAppend(trace, cluster, flight, message);
     case "appendReply": {
-      const confirmed = findReplicaTrace(trace, from)?.unconfirmed.findLast(({ index }) => index <= message.matchIndex);
-      return message.success && confirmed ? ifAny("stored", [confirmed.record]) : undefined;
+      const confirmedWrite = findReplicaTrace(trace, from)?.unconfirmed.findLast(
+        ({ index }) => index <= message.matchIndex,
+      );
+      return message.success && confirmedWrite ? ifAny("stored", [confirmedWrite.record]) : undefined;
     }
     case "installSnapshot": {
-      const item = message.items.find((one) => one.id === id);
+      const item = message.items.find((candidate) => candidate.id === id);
       return item && ifAny("snapshot", [resolveItem(records, item)]);
     }
     case "readProbe":
     case "readWait":
       return message.question.kind === "get" && message.question.id === id
-        ? ask(`${message.kind} ${message.readId}`)
+        ? trackQuestion(`${message.kind} ${message.readId}`)
         : undefined;
     case "readProbeReply":
       return answer(`readProbe ${message.readId}`, () => resolveAnswer(trace, message.result.answer));
@@ -125,7 +128,7 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
       const meaning = ifAny(ROLE_OF_REASON[message.reason], resolveVersions(trace, message.versions));
       // Nobody waits for the confirmations of anti-entropy, which do not have numbers of their own.
       if (meaning === undefined || message.reason === "antiEntropy") return meaning;
-      return ask(`store ${message.operation}`, meaning);
+      return trackQuestion(`store ${message.operation}`, meaning);
     }
     case "stored": {
       const stored = findQuestion(`store ${message.operation}`);
@@ -135,7 +138,7 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
       // A search asks for the versions of its results too.
       const isOpen = [...trace.operations.values()].some(({ operation }) => operation.outcome === "pending");
       return isOpen && message.known.length === 1 && message.known[0]?.[0] === id
-        ? ask(`versions ${message.operation}`)
+        ? trackQuestion(`versions ${message.operation}`)
         : undefined;
     }
     case "heldVersions":

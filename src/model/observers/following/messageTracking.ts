@@ -23,13 +23,15 @@ function findObstacle({ network, members }: ClusterView, flight: InFlightMessage
 }
 
 export function trackLoss(trace: ItemTrace, cluster: ClusterView, flight: LostMessage): void {
-  const traced = trace.flights.get(flight.id);
-  if (traced === undefined) return;
+  const tracedMessage = trace.flights.get(flight.id);
+  if (tracedMessage === undefined) return;
   trace.flights.delete(flight.id);
-  if (trace.progress.get(traced.key) === "sent") trace.progress.set(traced.key, "blocked");
-  const message = { ...traced.message, obstacle: findObstacle(cluster, flight) };
-  const others = trace.lostFlights.filter(({ key }) => key !== traced.key);
-  trace.lostFlights = [...others, { message, key: traced.key, lostAt: flight.lostAt }].slice(-MAX_LOST_MESSAGES);
+  if (trace.progress.get(tracedMessage.key) === "sent") trace.progress.set(tracedMessage.key, "blocked");
+  const message = { ...tracedMessage.message, obstacle: findObstacle(cluster, flight) };
+  const otherLosses = trace.lostFlights.filter(({ key }) => key !== tracedMessage.key);
+  trace.lostFlights = [...otherLosses, { message, key: tracedMessage.key, lostAt: flight.lostAt }].slice(
+    -MAX_LOST_MESSAGES,
+  );
 }
 
 /** Returns undefined if the message does not concern the item. */
@@ -46,31 +48,31 @@ export function trackSending(
   const request = "requestId" in flight.message && { requestId: flight.message.requestId };
   const isSuperseded =
     flight.message.kind === "stored" &&
-    !records.some((one) => findReplicaTrace(trace, from)?.disk.siblings.includes(one));
+    !records.some((record) => findReplicaTrace(trace, from)?.disk.siblings.includes(record));
   const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
-  const before = trace.progress.get(key);
-  const isNews = before === undefined || (before === "blocked" && obstacle === undefined);
+  const previousProgress = trace.progress.get(key);
+  const isNews = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);
   if (isNews) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
-  const traced = { message, records, key, needsCommit };
-  trace.flights.set(id, traced);
+  const tracedMessage = { message, records, key, needsCommit };
+  trace.flights.set(id, tracedMessage);
   if ("lostAt" in flight) trackLoss(trace, cluster, flight);
-  return { ...traced, isNews };
+  return { ...tracedMessage, isNews };
 }
 
 export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefined): MessageEvent | undefined {
-  const traced = flight && trace.flights.get(flight.id);
-  if (traced === undefined) return undefined;
-  const { message, records, key } = traced;
+  const tracedMessage = flight && trace.flights.get(flight.id);
+  if (tracedMessage === undefined) return undefined;
+  const { message, records, key } = tracedMessage;
   trace.flights.delete(message.flight);
   const isNews = trace.progress.get(key) !== "delivered";
   remember(trace.progress, key, "delivered");
   const follower = message.role === "stored" ? findReplicaTrace(trace, message.from) : undefined;
   if (follower !== undefined) {
-    const confirmed = follower.unconfirmed.findLastIndex(({ record }) => records.includes(record));
-    follower.unconfirmed = follower.unconfirmed.slice(confirmed + 1);
+    const confirmedIndex = follower.unconfirmed.findLastIndex(({ record }) => records.includes(record));
+    follower.unconfirmed = follower.unconfirmed.slice(confirmedIndex + 1);
   }
-  return { ...traced, isNews };
+  return { ...tracedMessage, isNews };
 }
 
 /** Every heartbeat repeats the commit index, and every reply the match index. Only the first of them is labelled. */

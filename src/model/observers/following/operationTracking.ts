@@ -26,10 +26,13 @@ const WRITE_OUTCOMES: Partial<Record<ClientEvent["kind"], SentWrite["outcome"]>>
 
 function addOperation({ operations }: ItemTrace, added: OperationTrace): OperationTrace {
   const { requestId, isBackground } = added.operation;
-  const finished = [...operations.values()].filter(
+  const finishedOperations = [...operations.values()].filter(
     ({ operation }) => operation.isBackground === isBackground && operation.outcome !== "pending",
   );
-  for (const { operation } of finished.slice(0, -(isBackground ? MAX_BACKGROUND_OPERATIONS : MAX_USER_OPERATIONS)))
+  for (const { operation } of finishedOperations.slice(
+    0,
+    -(isBackground ? MAX_BACKGROUND_OPERATIONS : MAX_USER_OPERATIONS),
+  ))
     operations.delete(operation.requestId);
   operations.set(requestId, added);
   return added;
@@ -43,29 +46,29 @@ function beginOperation(
   trace: ItemTrace,
   cluster: ClusterView,
   clientId: ClientId,
-  ask: ClientRequest,
+  request: ClientRequest,
 ): OperationTrace | undefined {
-  const subject = ask.kind === "write" ? ask.operation : ask.question;
+  const subject = request.kind === "write" ? request.operation : request.question;
   if (subject.kind === "search" || subject.id !== trace.id) return undefined;
   const requestId = requestIdOf(clientId, present(cluster.clients[clientSlotOf(clientId)], "a client").nextRequest - 1);
-  const common = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
-  if (ask.kind === "write") {
+  const commonFields = { requestId, clientId, replicaId: undefined, outcome: "pending" } as const;
+  if (request.kind === "write") {
     const content = subject.kind === "put" ? { payload: subject.payload, embedding: subject.embedding } : undefined;
     trace.latest = content ?? trace.latest;
     const { version } = resolveRequest(trace.records, requestId, content?.payload);
-    const isBackground = !ask.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
-    return addOperation(trace, { operation: { ...common, kind: "write", version, isBackground }, required: [] });
+    const isBackground = !request.isBulk && !cluster.writes.some((write) => write.requestId === requestId);
+    return addOperation(trace, { operation: { ...commonFields, kind: "write", version, isBackground }, required: [] });
   }
-  const order = trace.orderedReads.indexOf(clientId);
-  if (order >= 0) trace.orderedReads.splice(order, 1);
-  const firstAttempt = ask.firstAttempt && trace.operations.get(ask.firstAttempt.requestId)?.operation;
-  const isBackground = firstAttempt?.isBackground ?? order < 0;
+  const readIndex = trace.orderedReads.indexOf(clientId);
+  if (readIndex >= 0) trace.orderedReads.splice(readIndex, 1);
+  const firstAttempt = request.firstAttempt && trace.operations.get(request.firstAttempt.requestId)?.operation;
+  const isBackground = firstAttempt?.isBackground ?? readIndex < 0;
   const acknowledged = trace.records.filter(({ isAcknowledged, loss }) => isAcknowledged && loss !== "discarded");
   const isCoordinated = !hasLeader(cluster.config.cluster);
-  const own = acknowledged.filter((record) => isWrittenBy(clientId, record));
+  const ownWrites = acknowledged.filter((record) => isWrittenBy(clientId, record));
   return addOperation(trace, {
-    operation: { ...common, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
-    required: [own, acknowledged].flatMap((records) => findNewest(records) ?? []),
+    operation: { ...commonFields, kind: "read", versions: [], missed: undefined, isBackground, isCoordinated },
+    required: [ownWrites, acknowledged].flatMap((records) => findNewest(records) ?? []),
   });
 }
 
@@ -82,11 +85,14 @@ function applyEvent(
   const isOverruled = (record: VersionRecord): boolean =>
     [...replicas.values()].some(
       ({ disk: { siblings, shown } }) =>
-        siblings.includes(record) && !shown.includes(record) && shown.some((one) => answer.includes(one)),
+        siblings.includes(record) && !shown.includes(record) && shown.some((candidate) => answer.includes(candidate)),
     );
-  const newer = required.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
-  const missed = newer && { version: newer.version, isOwn: isWrittenBy(operation.clientId, newer) };
-  return { ...operation, outcome: "answered", replicaId: event.by, versions: toVersions(answer), missed };
+  const missedRecord = required.find((record) => isOlderThan(records, answer, record) && !isOverruled(record));
+  const missedWrite = missedRecord && {
+    version: missedRecord.version,
+    isOwn: isWrittenBy(operation.clientId, missedRecord),
+  };
+  return { ...operation, outcome: "answered", replicaId: event.by, versions: toVersions(answer), missed: missedWrite };
 }
 
 /** Returns the operation that the client's event began or ended, if any. `answer` is what its message contained. */
@@ -98,20 +104,20 @@ export function trackOperations(
   answer: readonly VersionRecord[],
 ): OperationTrace | undefined {
   let changed = input.kind === "ask" ? beginOperation(trace, cluster, clientId, input.ask) : undefined;
-  const retried = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
-  if (retried !== undefined) {
-    retried.operation = { ...retried.operation, outcome: "pending" };
+  const operationTrace = input.kind === "retry" ? trace.operations.get(input.requestId) : undefined;
+  if (operationTrace !== undefined) {
+    operationTrace.operation = { ...operationTrace.operation, outcome: "pending" };
     trace.progress.clear();
-    changed = retried;
+    changed = operationTrace;
   }
   for (const effect of effects) {
     const subject = effect.kind === "send" ? effect.message : effect.event;
-    const traced = "requestId" in subject ? trace.operations.get(subject.requestId) : undefined;
-    if (traced === undefined) continue;
-    const { operation } = traced;
-    if (effect.kind !== "send") traced.operation = applyEvent(trace, traced, effect.event, answer);
-    else if (isReplica(effect.to)) traced.operation = { ...operation, replicaId: effect.to };
-    if (traced.operation.outcome !== operation.outcome) changed = traced;
+    const subjectTrace = "requestId" in subject ? trace.operations.get(subject.requestId) : undefined;
+    if (subjectTrace === undefined) continue;
+    const { operation } = subjectTrace;
+    if (effect.kind !== "send") subjectTrace.operation = applyEvent(trace, subjectTrace, effect.event, answer);
+    else if (isReplica(effect.to)) subjectTrace.operation = { ...operation, replicaId: effect.to };
+    if (subjectTrace.operation.outcome !== operation.outcome) changed = subjectTrace;
   }
   return changed;
 }

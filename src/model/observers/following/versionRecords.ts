@@ -36,7 +36,7 @@ function addRecord(records: VersionRecord[], requestId: RequestId, payload: Item
 }
 
 export function isAt({ positions }: VersionRecord, position: Version): boolean {
-  return positions.some((known) => compareVersions(known, position) === 0);
+  return positions.some((recorded) => compareVersions(recorded, position) === 0);
 }
 
 function addPosition(record: VersionRecord, position: Version): VersionRecord {
@@ -66,36 +66,37 @@ export function resolveEntry(records: VersionRecord[], entry: Entry): VersionRec
 
 /** A position alone is not enough, because a cluster that has lost its disks uses its terms again. */
 export function resolveItem(records: VersionRecord[], { version, payload }: Item): VersionRecord {
-  const known = records.findLast((record) => isAt(record, version) && deepEqual(record.version.payload, payload));
-  return known ?? addPosition(addRecord(records, NO_REQUEST, payload), version);
+  const existing = records.findLast((record) => isAt(record, version) && deepEqual(record.version.payload, payload));
+  return existing ?? addPosition(addRecord(records, NO_REQUEST, payload), version);
 }
 
 export function resolveStored(records: VersionRecord[], stored: StoredVersion): VersionRecord {
   const { requestId, item, version, seen } = stored;
   if (requestId === NO_REQUEST && item !== undefined) return resolveItem(records, item);
   const record = addPosition(resolveRequest(records, requestId, item?.payload), version);
-  if (record.positions.every((known) => compareVersions(known, version) <= 0)) record.seen = seen;
+  if (record.positions.every((recorded) => compareVersions(recorded, version) <= 0)) record.seen = seen;
   return record;
 }
 
 /** Orders versions as the replicas do. A write that no replica has taken comes first. */
 export function compareRecords(a: VersionRecord, b: VersionRecord): number {
-  const [one, other] = [a.positions.at(-1), b.positions.at(-1)];
-  return one && other ? compareVersions(one, other) : a.positions.length - b.positions.length;
+  const [lastOfA, lastOfB] = [a.positions.at(-1), b.positions.at(-1)];
+  return lastOfA && lastOfB ? compareVersions(lastOfA, lastOfB) : a.positions.length - b.positions.length;
 }
 
 export function findNewest(records: readonly VersionRecord[]): VersionRecord | undefined {
   return records.toSorted(compareRecords).at(-1);
 }
 
-/** True if `shown` is older than `required`. An absent item is as new as its latest delete. */
+/** True if `visibleRecords` is older than `requiredRecord`. An absent item is as new as its latest delete. */
 export function isOlderThan(
   records: readonly VersionRecord[],
-  shown: readonly VersionRecord[],
-  required: VersionRecord,
+  visibleRecords: readonly VersionRecord[],
+  requiredRecord: VersionRecord,
 ): boolean {
-  const known = shown.length > 0 ? shown : records.filter(({ version }) => version.payload === undefined);
-  return known.every((record) => compareRecords(record, required) < 0);
+  const candidates =
+    visibleRecords.length > 0 ? visibleRecords : records.filter(({ version }) => version.payload === undefined);
+  return candidates.every((record) => compareRecords(record, requiredRecord) < 0);
 }
 
 export function toVersions(records: readonly VersionRecord[]): readonly ItemVersion[] {

@@ -93,9 +93,16 @@ export function createVerdicts(config: RunConfig, initial: Snapshot): Verdicts {
 export function restartVerdicts(
   { standings, coverage, health, lostFrom, lastLost }: Verdicts,
   cluster: ClusterView,
-  restored: Snapshot,
+  restoredSnapshot: Snapshot,
 ): Verdicts {
-  const verdicts = { ...createVerdicts(cluster.config, restored), standings, coverage, health, lostFrom, lastLost };
+  const verdicts = {
+    ...createVerdicts(cluster.config, restoredSnapshot),
+    standings,
+    coverage,
+    health,
+    lostFrom,
+    lastLost,
+  };
   health.catchingUp.clear();
   withdrawIfLeaseIsStretched(verdicts, cluster);
   updateGuarantees(verdicts, cluster, cluster.now);
@@ -110,8 +117,8 @@ function versionsOf(snapshot: Snapshot): (id: string) => Version | undefined {
 /** Updates the guarantees and the checkers after a command. */
 export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, command: Command): void {
   if (command.kind === "promote" && cluster.controller === undefined) {
-    const because = `${nameOf(command.replicaId)} was promoted without an election`;
-    withdrawGuarantees(verdicts, cluster, ["elections", "storage"], because);
+    const reason = `${nameOf(command.replicaId)} was promoted without an election`;
+    withdrawGuarantees(verdicts, cluster, ["elections", "storage"], reason);
   } else if (command.kind === "forceNewCluster") {
     withdrawGuarantees(
       verdicts,
@@ -119,7 +126,7 @@ export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, com
       ["elections", "storage"],
       `${nameOf(command.replicaId)} was forced to form a one-replica cluster`,
     );
-  } else if (cluster.group?.orders.some((order) => order.kind === "members" && order.way === "atOnce") === true) {
+  } else if (cluster.group?.orders.some((request) => request.kind === "members" && request.way === "atOnce") === true) {
     withdrawGuarantees(verdicts, cluster, ["elections", "storage"], "the voters were changed all at once");
   }
   if (command.kind === "clock") withdrawIfLeaseIsStretched(verdicts, cluster);
@@ -163,17 +170,20 @@ export function updateGuarantees(verdicts: Verdicts, world: MembershipState, now
   recordRules(verdicts.withdrawals, cluster);
   if (verdicts.peers !== undefined) verdicts.withdrawals.blindness = explainBlindDeletes(verdicts.peers, cluster);
   const { peers } = verdicts;
-  const judged = (sized: ClusterConfig) => (peers === undefined ? sized : withFewestCopies(sized, peers));
+  const withEffectiveQuorum = (sizedConfig: ClusterConfig) =>
+    peers === undefined ? sizedConfig : withFewestCopies(sizedConfig, peers);
   if (verdicts.peers?.isRegional === true) {
     for (const name of REGIONAL_GUARANTEES)
       if (!verdicts.standings.has(name)) verdicts.standings.set(name, createGuaranteeStatus());
   }
-  const groups = voterSetsOf(committedMembers(world)).map(({ length }) => judged(clusterOfSize(cluster, length)));
-  for (const [name, standing] of verdicts.standings) {
+  const groups = voterSetsOf(committedMembers(world)).map(({ length }) =>
+    withEffectiveQuorum(clusterOfSize(cluster, length)),
+  );
+  for (const [name, status] of verdicts.standings) {
     recordReason(
-      standing,
+      status,
       now,
-      firstReason(...groups.map((one) => whyNotGuaranteed(name, one, network, verdicts.withdrawals))),
+      firstReason(...groups.map((group) => whyNotGuaranteed(name, group, network, verdicts.withdrawals))),
     );
   }
 }
@@ -185,9 +195,9 @@ export function withdrawGuarantees(
   verdicts: Verdicts,
   cluster: ClusterView,
   kinds: readonly FaultKind[],
-  because: string,
+  reason: string,
 ): void {
-  for (const kind of kinds) verdicts.withdrawals[kind] ||= because;
+  for (const kind of kinds) verdicts.withdrawals[kind] ||= reason;
   updateGuarantees(verdicts, cluster, cluster.now);
 }
 
@@ -196,14 +206,14 @@ export function updateAfterDiskLoss(
   verdicts: Verdicts,
   cluster: ClusterView,
   { id }: Member,
-  fate: DiskLossCause,
+  cause: DiskLossCause,
 ): void {
   const name = nameOf(id);
-  if (cluster.controller !== undefined && (fate === "wiped" || fate === "restored" || fate === "thrownAway")) {
+  if (cluster.controller !== undefined && (cause === "wiped" || cause === "restored" || cause === "thrownAway")) {
     withdrawIfNoneInSync(verdicts, cluster);
     return;
   }
-  switch (fate) {
+  switch (cause) {
     case "owedLost":
       withdrawGuarantees(
         verdicts,
@@ -244,13 +254,15 @@ export function updateAfterDiskLoss(
 
 /** Withdraws guarantees if a whole commit quorum has discarded its logs, because a committed write may then be lost. */
 function withdrawIfTooMany(verdicts: Verdicts, cluster: ClusterView): void {
-  const emptied = cluster.members.filter(({ disk }) => disk.quarantinedUntil !== undefined).map(({ id }) => nameOf(id));
-  if (emptied.length < replicasToCommit(currentClusterConfig(cluster))) return;
+  const emptiedNames = cluster.members
+    .filter(({ disk }) => disk.quarantinedUntil !== undefined)
+    .map(({ id }) => nameOf(id));
+  if (emptiedNames.length < replicasToCommit(currentClusterConfig(cluster))) return;
   withdrawGuarantees(
     verdicts,
     cluster,
     ["storage"],
-    `the disks of ${emptied.join(" and ")} were corrupted at the same time`,
+    `the disks of ${emptiedNames.join(" and ")} were corrupted at the same time`,
   );
 }
 

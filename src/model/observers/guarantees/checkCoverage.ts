@@ -17,13 +17,15 @@ export function createCheckCoverage(): CheckCoverage {
 /** What a read has to show: an acknowledged write, the client's own write, and a version that the client has seen. */
 type ReadDuties = Readonly<Record<"acknowledged" | "own" | "seen", object | undefined>>;
 
-/** Records the session guarantees that the answer to `read` can violate, under their regional `names` if given. */
+/**
+ * Records the session guarantees that the answer to `readDuties` can violate, under their regional `names` if given.
+ */
 export function recordAnsweredRead(
   { exercised }: CheckCoverage,
-  read: ReadDuties | undefined,
+  readDuties: ReadDuties | undefined,
   names?: Readonly<Record<SessionViolation["name"], VerdictName>>,
 ): void {
-  if (read?.acknowledged !== undefined) exercised.add(names?.FreshReads ?? "FreshReads");
-  if (read?.own !== undefined) exercised.add(names?.ReadYourWrites ?? "ReadYourWrites");
-  if (read?.seen !== undefined) exercised.add(names?.MonotonicReads ?? "MonotonicReads");
+  if (readDuties?.acknowledged !== undefined) exercised.add(names?.FreshReads ?? "FreshReads");
+  if (readDuties?.own !== undefined) exercised.add(names?.ReadYourWrites ?? "ReadYourWrites");
+  if (readDuties?.seen !== undefined) exercised.add(names?.MonotonicReads ?? "MonotonicReads");
 }

@@ -31,7 +31,7 @@ function isAnswerAccepted({ effects }: ClientRecord): boolean {
 }
 
 function checkAnswer(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   client: ClientId,
   reply: ClientReply,
@@ -40,11 +40,11 @@ function checkAnswer(
   if (reply.answer.kind !== "answered") return;
   const { at } = record;
   const { answer, appliedTo, answeredBy } = reply.answer;
-  const { sessions, readVersions, linearizability, looseCommits, standings, peers, coverage } = judging.verdicts;
+  const { sessions, readVersions, linearizability, looseCommits, standings, peers, coverage } = context.verdicts;
   if (answer.kind === "item") {
     if (isAnswerAccepted(record)) coverage.exercised.add("Linearizability");
     if (linearizability.skips(reply.requestId, answer.item?.version)) coverage.skipped.add("Linearizability");
-    reportNonLinearizable(judging, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
+    reportNonLinearizable(context, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
   }
   if (peers !== undefined) {
     recordAnsweredRead(coverage, peers.sessions.open.get(reply.requestId));
@@ -53,19 +53,31 @@ function checkAnswer(
       regionOf(peers.regions, answeredBy)?.sessions.open.get(reply.requestId),
       REGIONAL_NAMES,
     );
-    for (const found of checkLeaderlessAnswer(peers, judging.truth, client, reply)) {
-      reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, whyNotDurable(standings, found));
+    for (const violation of checkLeaderlessAnswer(peers, context.truth, client, reply)) {
+      reportViolation(
+        context,
+        cluster,
+        at,
+        { ...violation, since: violation.askedAt },
+        whyNotDurable(standings, violation),
+      );
     }
     return;
   }
   if (isAnswerAccepted(record)) {
     coverage.exercised.add("NoDirtyReads");
-    for (const shown of versionsIn(reply)) readVersions.read({ ...shown, client, askedAt: at, by: answeredBy });
+    for (const returned of versionsIn(reply)) readVersions.read({ ...returned, client, askedAt: at, by: answeredBy });
   }
   if (answer.kind !== "item") return;
   recordAnsweredRead(coverage, sessions.findOpenRead(reply.requestId));
-  for (const found of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
-    reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, looseCommits.whyLoose(found.missed));
+  for (const violation of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
+    reportViolation(
+      context,
+      cluster,
+      at,
+      { ...violation, since: violation.askedAt },
+      looseCommits.whyLoose(violation.missed),
+    );
   }
 }
 
@@ -82,21 +94,21 @@ function recordRequest({ verdicts, truth }: CheckContext, client: ClientId, mess
 }
 
 function checkOutcome(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   client: ClientId,
   event: ClientEvent,
   at: Micros,
 ): void {
-  const { sessions, linearizability, peers, coverage } = judging.verdicts;
+  const { sessions, linearizability, peers, coverage } = context.verdicts;
   switch (event.kind) {
     case "writeAcknowledged": {
       const { operation, version } = event;
       coverage.exercised.add("AcknowledgedWritesKept");
       if (operation.kind === "delete") coverage.exercised.add("DeletedStaysDeleted");
       if (peers === undefined) sessions.acknowledged(client, operation.id, version);
-      else recordLeaderlessWrite(peers, judging.truth, client, event);
-      reportNonLinearizable(judging, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
+      else recordLeaderlessWrite(peers, context.truth, client, event);
+      reportNonLinearizable(context, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
       break;
     }
     case "unanswered":
@@ -113,14 +125,14 @@ function checkOutcome(
 }
 
 /** Passes one client event to the checkers, and reports any violations. */
-export function checkClient(judging: CheckContext, cluster: ClusterView, client: ClientId, record: ClientRecord): void {
+export function checkClient(context: CheckContext, cluster: ClusterView, client: ClientId, record: ClientRecord): void {
   const { at, input, effects } = record;
   if (input.kind === "message" && input.message.kind === "clientReply")
-    checkAnswer(judging, cluster, client, input.message, record);
+    checkAnswer(context, cluster, client, input.message, record);
   // A leader recognizes a write that is sent again; a leaderless cluster writes it again.
-  const isNew = input.kind === "ask" || (input.kind === "retry" && judging.verdicts.peers !== undefined);
+  const isNew = input.kind === "ask" || (input.kind === "retry" && context.verdicts.peers !== undefined);
   for (const effect of effects) {
-    if (effect.kind === "report") checkOutcome(judging, cluster, client, effect.event, at);
-    else if (isNew) recordRequest(judging, client, effect.message, at);
+    if (effect.kind === "report") checkOutcome(context, cluster, client, effect.event, at);
+    else if (isNew) recordRequest(context, client, effect.message, at);
   }
 }

@@ -44,15 +44,15 @@ export function createGuaranteeStatus(): GuaranteeStatus {
 }
 
 /** Records why the guarantee does not apply from `at` onwards. An empty reason means that it applies. */
-export function recordReason(standing: GuaranteeStatus, at: Micros, because: string): void {
-  if (because !== "") standing.promisedSince = undefined;
-  else standing.promisedSince ??= at;
-  const { reasons } = standing;
-  if (because === standing.withdrawnBy && reasons.length > 0) return;
-  standing.withdrawnBy = because;
+export function recordReason(status: GuaranteeStatus, at: Micros, reason: string): void {
+  if (reason !== "") status.promisedSince = undefined;
+  else status.promisedSince ??= at;
+  const { reasons } = status;
+  if (reason === status.withdrawnBy && reasons.length > 0) return;
+  status.withdrawnBy = reason;
   // If there are several reasons at one instant, the last one holds.
   if (reasons[reasons.length - 1]?.at === at) reasons.pop();
-  reasons.push({ at, because });
+  reasons.push({ at, because: reason });
   if (reasons.length > MAX_REASONS) reasons.shift();
 }
 
@@ -63,8 +63,8 @@ export function reasonAt({ reasons }: GuaranteeStatus, at: Micros): string {
 
 /** The first reason why the guarantee did not apply at or after `since`; empty if it always applied. */
 export function reasonSince({ reasons }: GuaranteeStatus, since: Micros): string {
-  const then = reasons.findLastIndex((reason) => reason.at <= since);
-  return reasons.slice(Math.max(0, then)).find(({ because }) => because !== "")?.because ?? "";
+  const startIndex = reasons.findLastIndex((reason) => reason.at <= since);
+  return reasons.slice(Math.max(0, startIndex)).find(({ because }) => because !== "")?.because ?? "";
 }
 
 /**
@@ -72,12 +72,12 @@ export function reasonSince({ reasons }: GuaranteeStatus, since: Micros): string
  * empty.
  */
 export function whyNotDurable(
-  standings: ReadonlyMap<VerdictName, GuaranteeStatus>,
+  statuses: ReadonlyMap<VerdictName, GuaranteeStatus>,
   { writtenAt, deletedAt }: { readonly writtenAt?: Micros | undefined; readonly deletedAt?: Micros | undefined },
 ): string {
-  const since = (name: VerdictName, at: Micros | undefined) => {
-    const standing = standings.get(name);
-    return standing === undefined || at === undefined ? "" : reasonSince(standing, at);
+  const reasonFor = (name: VerdictName, at: Micros | undefined) => {
+    const status = statuses.get(name);
+    return status === undefined || at === undefined ? "" : reasonSince(status, at);
   };
-  return since("AcknowledgedWritesKept", writtenAt) || since("DeletedStaysDeleted", deletedAt);
+  return reasonFor("AcknowledgedWritesKept", writtenAt) || reasonFor("DeletedStaysDeleted", deletedAt);
 }

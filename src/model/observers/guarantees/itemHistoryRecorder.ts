@@ -29,7 +29,7 @@ export class ItemHistoryRecorder {
   readonly #operations = new Map<PendingOperation | string, ItemOperation>();
   /** For each retry with a new request id, the name of the write that it continues. */
   readonly #originals = new Map<string, string>();
-  #solved: ItemHistory | undefined;
+  #cachedHistory: ItemHistory | undefined;
 
   readonly #recorder = new OperationRecorder({
     event: (event) => this.#record(event),
@@ -39,7 +39,7 @@ export class ItemHistoryRecorder {
       this.#values = [items.find(({ id }) => id === this.#id)?.payload];
       this.#operations.clear();
       this.#originals.clear();
-      this.#solved = undefined;
+      this.#cachedHistory = undefined;
     },
   });
   readonly observer: Observer = this.#recorder.observer;
@@ -63,13 +63,13 @@ export class ItemHistoryRecorder {
   }
 
   result(): ItemHistory {
-    this.#solved ??= {
+    this.#cachedHistory ??= {
       ...selectExcerpt([...this.#operations.values()], 0),
       id: this.#id,
       values: [...this.#values],
       total: this.#operations.size,
     };
-    return this.#solved;
+    return this.#cachedHistory;
   }
 
   /** A full history ignores outcomes too, because a read could otherwise return a write that was not recorded. */
@@ -82,20 +82,20 @@ export class ItemHistoryRecorder {
     if (operation.name !== undefined && this.#originals.has(operation.name)) return;
     const key = operation.name ?? operation;
     const kind = operation.f === "get" ? "read" : "write";
-    const begun = this.#operations.get(key);
+    const startedOperation = this.#operations.get(key);
     if (type === "invoke") {
       const value = kind === "write" ? this.#indexOf(step?.payload) : undefined;
       const id = this.#operations.size;
       this.#set(key, { id, client, kind, value, outcome: "pending", startedAt: time, endedAt: undefined });
-    } else if (begun === undefined) return;
-    else if (type === "info") this.#set(key, { ...begun, outcome: "unknown" });
-    else if (type === "fail") this.#set(key, { ...begun, outcome: "failed", endedAt: time });
+    } else if (startedOperation === undefined) return;
+    else if (type === "info") this.#set(key, { ...startedOperation, outcome: "unknown" });
+    else if (type === "fail") this.#set(key, { ...startedOperation, outcome: "failed", endedAt: time });
     else
       this.#set(key, {
-        ...begun,
+        ...startedOperation,
         outcome: "ok",
         endedAt: time,
-        value: begun.value ?? this.#indexOf(step?.payload),
+        value: startedOperation.value ?? this.#indexOf(step?.payload),
         ...(step?.kind === "answered" ? { answeredBy: step.answeredBy } : {}),
       });
   }
@@ -118,11 +118,11 @@ export class ItemHistoryRecorder {
 
   #set(key: PendingOperation | string, operation: ItemOperation): void {
     this.#operations.set(key, operation);
-    this.#solved = undefined;
+    this.#cachedHistory = undefined;
   }
 
   #indexOf(payload: ItemPayload | undefined): number {
-    const index = this.#values.findIndex((known) => deepEqual(known, payload));
+    const index = this.#values.findIndex((recorded) => deepEqual(recorded, payload));
     return index >= 0 ? index : this.#values.push(payload) - 1;
   }
 }

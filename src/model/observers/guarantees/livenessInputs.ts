@@ -50,23 +50,23 @@ export interface LivenessCheckers {
 
 /** The checkers Liveness and LeaderStability at the beginning of a run, when all replicas are fit and connected. */
 export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers {
-  const circumstances = new HealthHistory(cluster.replicaCount, cluster.electionTimeout.max);
+  const healthHistory = new HealthHistory(cluster.replicaCount, cluster.electionTimeout.max);
   return {
-    circumstances,
-    liveness: new Liveness(circumstances),
-    leaderStability: new LeaderStability(circumstances),
-    controller: cluster.controller && new ControllerChecks(circumstances, cluster.controller),
+    circumstances: healthHistory,
+    liveness: new Liveness(healthHistory),
+    leaderStability: new LeaderStability(healthHistory),
+    controller: cluster.controller && new ControllerChecks(healthHistory, cluster.controller),
     catchingUp: new Map(),
   };
 }
 
 /** True if a replica has no fault that would excuse a lack of progress. */
 function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying, disk }: Member): boolean {
-  const well = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
-  const sound = lying === undefined && disk.quarantinedUntil === undefined;
+  const isUnimpaired = !isImpaired(conditions) && conditions.clockDrift === 0 && conditions.extraDiskSync === 0;
+  const hasSoundDisk = lying === undefined && disk.quarantinedUntil === undefined;
   const offer = catchingUp.get(id);
   const isCatchingUp = offer !== undefined && offer.count <= MAX_EXCUSED_OFFERS;
-  return alive && well && sound && !isCatchingUp;
+  return alive && isUnimpaired && hasSoundDisk && !isCatchingUp;
 }
 
 /**
@@ -76,12 +76,15 @@ function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying,
 function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
   const committed = committedMembers(state);
   if (state.controller !== undefined) return [committed.voters];
-  const everyone = allMembersOf(committed);
-  const running = state.members.filter(({ id, alive }) => alive && everyone.includes(id));
-  const known = running.map(({ disk }) => membershipFromDisk(state.config.cluster, disk, 0));
-  const distinct = new Set([committed, ...known.flatMap((one) => [writtenMembers(one), effectiveMembers(one)])]);
-  const all = [...distinct].flatMap(voterSetsOf);
-  return [...new Map(all.map((voters) => [voters.join(), voters])).values()];
+  const allMembers = allMembersOf(committed);
+  const running = state.members.filter(({ id, alive }) => alive && allMembers.includes(id));
+  const knowledgeByReplica = running.map(({ disk }) => membershipFromDisk(state.config.cluster, disk, 0));
+  const distinct = new Set([
+    committed,
+    ...knowledgeByReplica.flatMap((knowledge) => [writtenMembers(knowledge), effectiveMembers(knowledge)]),
+  ]);
+  const voterSets = [...distinct].flatMap(voterSetsOf);
+  return [...new Map(voterSets.map((voters) => [voters.join(), voters])).values()];
 }
 
 /** Tells the checkers the current state of every replica and link. A second call changes nothing. */
@@ -173,7 +176,7 @@ export function recordEvent(
       health.leaderStability.excuse(event.term);
       break;
     case "snapshotOffered": {
-      const to = state.members.find((other) => other.id === event.to);
+      const to = state.members.find((otherMember) => otherMember.id === event.to);
       if (to !== undefined) recordSnapshotOffer(health, at, to, event.lastIncludedIndex);
       break;
     }
@@ -195,17 +198,17 @@ export function checkLeadership(
   health: LivenessCheckers,
   member: Member,
   at: Micros,
-  shown: ObservedState,
+  observed: ObservedState,
 ): LeaderStabilityViolation | undefined {
   const { circumstances, liveness, leaderStability } = health;
-  const { currentTerm, commitIndex, lateBy } = shown;
+  const { currentTerm, commitIndex, lateBy } = observed;
   const { id, disk } = member;
   if (lateBy > 0 && isTooLate(state, lateBy)) circumstances.setBusy(id, after(at, lateBy));
   if (health.controller !== undefined) return undefined;
-  const leads = shown.role === "leader";
-  if (!leads && !leaderStability.follows(id)) return undefined;
-  liveness.observe(at, id, { leads, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });
-  return leaderStability.observe(at, id, leads, currentTerm);
+  const isLeader = observed.role === "leader";
+  if (!isLeader && !leaderStability.follows(id)) return undefined;
+  liveness.observe(at, id, { leads: isLeader, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });
+  return leaderStability.observe(at, id, isLeader, currentTerm);
 }
 
 /** A shorter check for an event in which `member` has not changed. Returns false if {@link checkLeadership} is needed. */
@@ -213,9 +216,9 @@ export function checkUnchangedReplica(
   { liveness }: LivenessCheckers,
   { id }: Member,
   at: Micros,
-  shown: ObservedState,
+  observed: ObservedState,
 ): boolean {
-  return shown.lateBy === 0 && liveness.observeAgain(at, id);
+  return observed.lateBy === 0 && liveness.observeAgain(at, id);
 }
 
 /**

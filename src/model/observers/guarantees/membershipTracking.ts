@@ -49,18 +49,18 @@ function updateAfterAnnouncement(
   verdicts: Verdicts,
   cluster: ClusterView,
   hasGrown: boolean,
-  unheard: number | undefined,
+  unheardCount: number | undefined,
 ): void {
   const { peers } = verdicts;
   if (peers === undefined) return;
   endCalmPeriod(peers, cluster.now);
-  if (unheard !== undefined) {
+  if (unheardCount !== undefined) {
     const writeQuorum = countGuaranteedCopies(currentClusterConfig(cluster));
-    const isWhole = unheard < peers.leastCopies;
+    const hasAllWrites = unheardCount < peers.leastCopies;
     // After a removal, every running replica has streamed every write that any of them had.
-    const copies = hasGrown ? peers.leastCopies + Number(isWhole) : isWhole ? writeQuorum : 0;
-    peers.leastCopies = Math.min(copies, writeQuorum);
-    if (copies === 0)
+    const guaranteedCopies = hasGrown ? peers.leastCopies + Number(hasAllWrites) : hasAllWrites ? writeQuorum : 0;
+    peers.leastCopies = Math.min(guaranteedCopies, writeQuorum);
+    if (guaranteedCopies === 0)
       withdrawGuarantees(verdicts, cluster, ["storage"], "a removed replica may have been the only one with a write");
   }
   updateGuarantees(verdicts, cluster, cluster.now);
@@ -69,7 +69,7 @@ function updateAfterAnnouncement(
 /** Follows a fact of a run without a leader whose members may change. Returns the writes that no member has any more. */
 export function trackLeaderlessMembership(
   { truth, verdicts }: TrackedState,
-  peers: DivergenceState,
+  divergence: DivergenceState,
   { fact }: ClusterEvent,
   cluster: ClusterView,
 ): readonly AcknowledgedWrite[] {
@@ -80,13 +80,13 @@ export function trackLeaderlessMembership(
     if (verdicts !== undefined) updateAfterAnnouncement(verdicts, cluster, hasGrown, fact.unheard);
   }
   if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
-  const here = withoutDepartedReplicas(cluster);
-  peers.missing[slotOf(fact.replicaId)] = new Map();
-  peers.gone = cluster.members.length - here.members.length;
-  truth.slots = here.members.map(({ id }) => slotOf(id));
-  recordReplacedDisk(peers, here, fact.replicaId);
+  const currentWorld = withoutDepartedReplicas(cluster);
+  divergence.missing[slotOf(fact.replicaId)] = new Map();
+  divergence.gone = cluster.members.length - currentWorld.members.length;
+  truth.slots = currentWorld.members.map(({ id }) => slotOf(id));
+  recordReplacedDisk(divergence, currentWorld, fact.replicaId);
   const { peers: writes } = truth;
-  return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, here, id));
+  return writes === undefined ? [] : itemsWritten(writes).flatMap((id) => markLostWrites(writes, currentWorld, id));
 }
 
 /** True if this disk change may alter the membership in effect on its replica. */

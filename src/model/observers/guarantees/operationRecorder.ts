@@ -86,7 +86,7 @@ export class OperationRecorder {
   readonly #writeOf = new Map<string, string>();
   readonly #attempts = new Map<number, WriteAttempts>();
   /** Resent writes. Their failure is inconclusive, because the duplicate may still succeed. */
-  readonly #repeated = new Set<number>();
+  readonly #resentRequestIds = new Set<number>();
 
   constructor(listener: OperationListener) {
     this.#listener = listener;
@@ -107,13 +107,13 @@ export class OperationRecorder {
         this.#writerOf(step.version, step.requestId);
         break;
       case "repeated":
-        this.#repeated.add(step.requestId);
+        this.#resentRequestIds.add(step.requestId);
         break;
       case "writeAcknowledged":
         this.#acknowledge(step, step.version);
         break;
       case "writeFailed":
-        this.#close(step, this.#repeated.has(step.requestId) ? "info" : "fail");
+        this.#close(step, this.#resentRequestIds.has(step.requestId) ? "info" : "fail");
         break;
       case "writeUnknown":
         this.#close(step, "info");
@@ -154,8 +154,8 @@ export class OperationRecorder {
    */
   #writerOf(version: Version, requestId: number): string {
     const key = versionKey(version);
-    const known = this.#writeOf.get(key);
-    if (known !== undefined) return known;
+    const recordedWriter = this.#writeOf.get(key);
+    if (recordedWriter !== undefined) return recordedWriter;
     const name = this.#attempts.get(requestId)?.unmade.pop() ?? writeName(requestId);
     this.#writeOf.set(key, name);
     return name;
@@ -177,19 +177,19 @@ export class OperationRecorder {
     const process = slots.free.shift() ?? slots.next;
     if (process === slots.next) slots.next += 1;
     const name = f === "put" || f === "delete" ? this.#nextName(step) : undefined;
-    const open = { process, name, f, id, value: f === "put" ? (name ?? null) : null };
-    slots.open.set(requestId, open);
-    this.#listener.event({ client, type: "invoke", time: at, operation: open, value: open.value, step });
+    const pending = { process, name, f, id, value: f === "put" ? (name ?? null) : null };
+    slots.open.set(requestId, pending);
+    this.#listener.event({ client, type: "invoke", time: at, operation: pending, value: pending.value, step });
   }
 
   #acknowledge(step: ClientStep, version: Version): void {
     const { client, at, requestId } = step;
     // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
     // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
-    const made = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
-    const isThis = this.#slotsOf(client).open.get(requestId)?.name === made;
+    const writer = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
+    const isThis = this.#slotsOf(client).open.get(requestId)?.name === writer;
     this.#close(step, isThis ? "ok" : "info");
-    this.#listener.acknowledged?.(made, at);
+    this.#listener.acknowledged?.(writer, at);
   }
 
   /** The result of a read: the name of the write that made the item, the ids of the items found, or null. */
@@ -200,16 +200,16 @@ export class OperationRecorder {
 
   #close({ client, at, requestId }: Omit<ClientStep, "id">, type: Outcome, reply?: ReadAnswer): void {
     const slots = this.#slotsOf(client);
-    const open = slots.open.get(requestId);
+    const pending = slots.open.get(requestId);
     // This is a late answer to an operation whose outcome counted as unknown. Its process has ended.
-    if (open === undefined) return;
+    if (pending === undefined) return;
     slots.open.delete(requestId);
-    this.#repeated.delete(requestId);
+    this.#resentRequestIds.delete(requestId);
     if (type !== "info") {
-      slots.free.push(open.process);
+      slots.free.push(pending.process);
       slots.free.sort((a, b) => a - b);
     }
-    const value = reply === undefined ? open.value : this.#readResult(reply);
-    this.#listener.event({ client, type, time: at, operation: open, value, step: reply });
+    const value = reply === undefined ? pending.value : this.#readResult(reply);
+    this.#listener.event({ client, type, time: at, operation: pending, value, step: reply });
   }
 }

@@ -140,21 +140,21 @@ export class OperationSteps {
   #invoke(client: ClientId, at: Micros, message: Message): void {
     if (message.kind !== "writeRequest" && message.kind !== "readRequest") return;
     const { requestId } = message;
-    const asked = message.kind === "writeRequest" ? message.operation : message.question;
-    if (asked.kind === "get") this.#reads.set(requestId, asked.id);
+    const subject = message.kind === "writeRequest" ? message.operation : message.question;
+    if (subject.kind === "get") this.#reads.set(requestId, subject.id);
     this.#emit({
       kind: "invoked",
       requestId,
-      id: asked.kind === "search" ? null : asked.id,
+      id: subject.kind === "search" ? null : subject.id,
       client,
       at,
-      f: asked.kind,
-      payload: asked.kind === "put" ? asked.payload : undefined,
+      f: subject.kind,
+      payload: subject.kind === "put" ? subject.payload : undefined,
       isIndependent: isIndependentAttempt(message),
     });
   }
 
-  #end(client: ClientId, at: Micros, event: ClientEvent, heard: Message | undefined): void {
+  #end(client: ClientId, at: Micros, event: ClientEvent, receivedMessage: Message | undefined): void {
     switch (event.kind) {
       case "writeAcknowledged": {
         const { kind, requestId, operation, version } = event;
@@ -170,7 +170,7 @@ export class OperationSteps {
         const { kind, requestId } = event;
         const step = { requestId, id: this.#reads.get(requestId) ?? null, client, at };
         this.#reads.delete(requestId);
-        this.#emit(kind === "answered" ? this.#toAnswer(step, heard) : { kind, ...step });
+        this.#emit(kind === "answered" ? this.#toAnswer(step, receivedMessage) : { kind, ...step });
         break;
       }
       default:

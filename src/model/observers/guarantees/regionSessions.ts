@@ -44,12 +44,12 @@ export function recordRegionWrite(
   regions: readonly RegionSessions[],
   client: ClientId,
   id: string,
-  needed: RequiredWrite,
+  requiredWrite: RequiredWrite,
 ): void {
-  const own = regionOf(regions, needed.version.stamp?.coordinator);
-  if (own === undefined) return;
-  recordSessionWrite(own.sessions, client, id, needed);
-  keepLatestWrite(own.taken, id, needed);
+  const region = regionOf(regions, requiredWrite.version.stamp?.coordinator);
+  if (region === undefined) return;
+  recordSessionWrite(region.sessions, client, id, requiredWrite);
+  keepLatestWrite(region.taken, id, requiredWrite);
 }
 
 export const REGIONAL_NAMES = {
@@ -65,14 +65,15 @@ export function checkRegionAnswer(
   client: ClientId,
   requestId: RequestId,
   answeredBy: ReplicaId,
-  shown: AnsweredVersion,
+  answered: AnsweredVersion,
 ): readonly LeaderlessViolation[] {
-  const own = regionOf(regions, answeredBy);
-  const breaks = own === undefined ? [] : checkSessionAnswer(own.sessions, truth, client, requestId, shown);
+  const region = regionOf(regions, answeredBy);
+  const violations =
+    region === undefined ? [] : checkSessionAnswer(region.sessions, truth, client, requestId, answered);
   for (const { sessions } of regions) sessions.open.delete(requestId);
-  return breaks.map((found) => ({
-    ...found,
-    name: REGIONAL_NAMES[found.name],
-    message: `In ${quoteIfAmbiguous(own?.region.name ?? "")} ${found.message}`,
+  return violations.map((violation) => ({
+    ...violation,
+    name: REGIONAL_NAMES[violation.name],
+    message: `In ${quoteIfAmbiguous(region?.region.name ?? "")} ${violation.message}`,
   }));
 }

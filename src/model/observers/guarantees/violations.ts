@@ -63,16 +63,16 @@ export function hasCheckers(monitor: {
 
 /** Judges a leaderless cluster. Call this after every virtual second. */
 export function checkEverySecond(
-  judging: CheckContext,
-  peers: DivergenceState,
+  context: CheckContext,
+  divergence: DivergenceState,
   cluster: ClusterView,
   at: Micros,
 ): void {
-  const { verdicts } = judging;
+  const { verdicts } = context;
   if (verdicts.peers === undefined) return;
   if (verdicts.withdrawals.clocks !== "") checkClocks(verdicts, cluster);
   const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.peers, cluster, at);
-  const isSettled = peers.missing.every(({ size }) => size === 0);
+  const isSettled = divergence.missing.every(({ size }) => size === 0);
   if (
     (isSettled && recordSettled(verdicts.peers, currentClusterConfig(cluster))) ||
     absence !== verdicts.withdrawals.absence
@@ -80,27 +80,27 @@ export function checkEverySecond(
     verdicts.withdrawals.absence = absence;
     updateGuarantees(verdicts, cluster, cluster.now);
   }
-  const message = checkConvergence(verdicts.peers, peers, cluster, at);
+  const message = checkConvergence(verdicts.peers, divergence, cluster, at);
   if (message === undefined) return;
   // Anti-entropy compares versions, so it cannot notice a corrupt record.
-  const excuse = isSettled ? verdicts.withdrawals.logs : "";
-  reportViolation(judging, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message }, excuse);
+  const exemption = isSettled ? verdicts.withdrawals.logs : "";
+  reportViolation(context, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message }, exemption);
 }
 
 /** Judges the versions of an item that a disk of a leaderless cluster holds from now on. */
 export function checkHeldVersions(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
-  held: readonly StoredVersion[],
+  storedVersions: readonly StoredVersion[],
   at: Micros,
 ): void {
-  const { peers, linearizability } = judging.verdicts;
+  const { peers, linearizability } = context.verdicts;
   if (peers === undefined) return;
-  recordStamps(peers, held);
+  recordStamps(peers, storedVersions);
   endCalmPeriod(peers, at);
-  for (const { requestId, version, item } of held) {
+  for (const { requestId, version, item } of storedVersions) {
     if (requestId !== 0 && item !== undefined)
-      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, version));
+      reportNonLinearizable(context, cluster, at, linearizability.placed(requestId, version));
   }
 }
 
@@ -114,29 +114,29 @@ interface Anomaly {
 
 /**
  * Counts an anomaly at `at`. It violates the guarantee if the guarantee has applied continuously since the affected
- * operation and there is no `excuse`, such as the loss of a write that was never durable.
+ * operation and there is no `exemption`, such as the loss of a write that was never durable.
  */
 export function reportViolation(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   at: Micros,
-  found: Anomaly,
-  excuse = "",
+  anomaly: Anomaly,
+  exemption = "",
 ): void {
-  const { name, since, message, item } = found;
-  const standing = judging.verdicts.standings.get(name);
-  if (standing === undefined) return;
-  const { promisedSince } = standing;
-  const promised = excuse === "" && promisedSince !== undefined && since >= promisedSince;
-  const first = standing.count === 0 || (promised && !standing.brokenPromise);
-  standing.count += 1;
-  if (promised) standing.brokenPromise = true;
-  if (!first) return;
-  standing.excusedBy = promised ? "" : reasonSince(standing, since) || excuse;
-  standing.at = at;
-  standing.message = message;
-  standing.sequence = reportToAll(judging.outbox, cluster, at, {
-    ...{ kind: "verdictBroken", name, promised, message },
+  const { name, since, message, item } = anomaly;
+  const status = context.verdicts.standings.get(name);
+  if (status === undefined) return;
+  const { promisedSince } = status;
+  const isGuaranteed = exemption === "" && promisedSince !== undefined && since >= promisedSince;
+  const isFirst = status.count === 0 || (isGuaranteed && !status.brokenPromise);
+  status.count += 1;
+  if (isGuaranteed) status.brokenPromise = true;
+  if (!isFirst) return;
+  status.excusedBy = isGuaranteed ? "" : reasonSince(status, since) || exemption;
+  status.at = at;
+  status.message = message;
+  status.sequence = reportToAll(context.outbox, cluster, at, {
+    ...{ kind: "verdictBroken", name, promised: isGuaranteed, message },
     ...(item === undefined ? {} : { item }),
   });
 }
@@ -158,108 +158,118 @@ function excuseMissedWrite({ looseCommits, standings, peers }: Verdicts, { misse
   if (missed === undefined) return "";
   if (peers !== undefined) {
     const { version, firstEnd } = missed;
-    const standing = standings.get("Linearizability");
+    const status = standings.get("Linearizability");
     // Operations from a time without this guarantee may contradict later operations.
-    const then = standing === undefined ? "" : reasonSince(standing, firstEnd);
-    return then || whyNotDurable(standings, { deletedAt: version === undefined ? firstEnd : undefined });
+    const reasonAtStart = status === undefined ? "" : reasonSince(status, firstEnd);
+    return reasonAtStart || whyNotDurable(standings, { deletedAt: version === undefined ? firstEnd : undefined });
   }
   if (missed.version !== undefined) return looseCommits.whyLoose(missed.version);
   // A delete has no version by which it could be found: the first answer that showed it says when it was there.
-  const standing = standings.get("AcknowledgedWritesKept");
-  return standing === undefined ? "" : reasonAt(standing, missed.firstEnd);
+  const status = standings.get("AcknowledgedWritesKept");
+  return status === undefined ? "" : reasonAt(status, missed.firstEnd);
 }
 
-/** Reports `found`, if there is one: an answer that no single copy of the data could have given. */
+/** Reports `violation`, if there is one: an answer that no single copy of the data could have given. */
 export function reportNonLinearizable(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   at: Micros,
-  found: LinearizabilityViolation | undefined,
+  violation: LinearizabilityViolation | undefined,
 ): void {
-  if (found === undefined) return;
-  reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, excuseMissedWrite(judging.verdicts, found));
+  if (violation === undefined) return;
+  reportViolation(
+    context,
+    cluster,
+    at,
+    { ...violation, since: violation.askedAt },
+    excuseMissedWrite(context.verdicts, violation),
+  );
 }
 
 const noItems: ReadonlyMap<string, Item> = new Map();
 
 /** Passes one event of a replica, and its state afterwards, to the checkers. */
 export function checkReplica(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   member: Member,
   at: Micros,
   effects: readonly Effect[],
-  shown: ObservedState,
+  observed: ObservedState,
 ): void {
-  const { safety, health, looseCommits, standings, peers, withdrawals } = judging.verdicts;
+  const { safety, health, looseCommits, standings, peers, withdrawals } = context.verdicts;
   if (peers !== undefined) {
-    if (withdrawals.clocks !== "") recordGivenStamps(peers, member, at, effects, shown.lateBy > 0);
+    if (withdrawals.clocks !== "") recordGivenStamps(peers, member, at, effects, observed.lateBy > 0);
     return;
   }
   const { id: replicaId, incarnation, disk: log } = member;
   const isQuiet = onlySendsMessages(effects);
-  if (!isQuiet) checkEffects(judging, cluster, member, at, effects);
+  if (!isQuiet) checkEffects(context, cluster, member, at, effects);
   const isSame =
-    isQuiet && safety.showsTheSame(replicaId, incarnation, shown) && checkUnchangedReplica(health, member, at, shown);
-  const deposed = isSame ? undefined : checkLeadership(cluster, health, member, at, shown);
-  if (deposed !== undefined) reportViolation(judging, cluster, at, deposed, deposed.excuse);
-  const stalled =
+    isQuiet &&
+    safety.showsTheSame(replicaId, incarnation, observed) &&
+    checkUnchangedReplica(health, member, at, observed);
+  const stabilityViolation = isSame ? undefined : checkLeadership(cluster, health, member, at, observed);
+  if (stabilityViolation !== undefined)
+    reportViolation(context, cluster, at, stabilityViolation, stabilityViolation.excuse);
+  const livenessViolation =
     health.controller === undefined
       ? health.liveness.check(at)
-      : health.controller.observeStep(cluster, member, effects, shown);
-  if (stalled !== undefined) reportViolation(judging, cluster, at, stalled, stalled.excuse);
+      : health.controller.observeStep(cluster, member, effects, observed);
+  if (livenessViolation !== undefined)
+    reportViolation(context, cluster, at, livenessViolation, livenessViolation.excuse);
   if (isSame) return;
-  if (safety.isUnchanged(replicaId, incarnation, shown, log)) return;
+  if (safety.isUnchanged(replicaId, incarnation, observed, log)) return;
   // This comes before the checkers, which may find that an entry committed in this very event is missing elsewhere.
-  looseCommits.observe(at, replicaId, shown, log, standings.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
-  const known = safety.violations.size;
-  const { role, currentTerm, commitIndex, lastApplied } = shown;
-  if (role === "leader") judging.verdicts.coverage.hadLeader = true;
+  looseCommits.observe(at, replicaId, observed, log, standings.get("AcknowledgedWritesKept")?.withdrawnBy ?? "");
+  const previousCount = safety.violations.size;
+  const { role, currentTerm, commitIndex, lastApplied } = observed;
+  if (role === "leader") context.verdicts.coverage.hadLeader = true;
   safety.observe({ at, replicaId, incarnation, role, currentTerm, commitIndex, lastApplied, log, items: noItems });
-  if (safety.violations.size === known) return;
-  for (const violation of [...safety.violations.values()].slice(known)) {
+  if (safety.violations.size === previousCount) return;
+  for (const violation of [...safety.violations.values()].slice(previousCount)) {
     const { verdict: name, what: message } = violation;
     if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
     const since = establishedAt(violation, member);
-    reportViolation(judging, cluster, at, { name, since, message }, excuseViolation(judging.verdicts, violation));
+    reportViolation(context, cluster, at, { name, since, message }, excuseViolation(context.verdicts, violation));
   }
 }
 
 /** Passes an event of a cluster with a controller to the guarantees and checkers that depend on the controller. */
-export function checkControllerEvent(judging: CheckContext, cluster: ClusterView, event: ClusterEvent): void {
+export function checkControllerEvent(context: CheckContext, cluster: ClusterView, event: ClusterEvent): void {
   const { fact, at } = event;
   if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged")
-    updateAfterAssignment(judging.verdicts, cluster, fact);
+    updateAfterAssignment(context.verdicts, cluster, fact);
   // The follower may still lack writes after the mode or the members have become safe again.
   if (fact.kind === "waitsFor" && fact.dropped !== undefined)
-    withdrawGuarantees(judging.verdicts, cluster, ["storage"], "a leader stopped waiting for an in-sync follower");
-  if (fact.kind === "leaderAppointed" && fact.cause === "down") judging.verdicts.coverage.exercised.add("LeaseSafety");
-  const found = judging.verdicts.health.controller?.observeEvent(cluster, event);
-  if (found !== undefined) reportViolation(judging, cluster, at, found, found.excuse);
+    withdrawGuarantees(context.verdicts, cluster, ["storage"], "a leader stopped waiting for an in-sync follower");
+  if (fact.kind === "leaderAppointed" && fact.cause === "down") context.verdicts.coverage.exercised.add("LeaseSafety");
+  const violation = context.verdicts.health.controller?.observeEvent(cluster, event);
+  if (violation !== undefined) reportViolation(context, cluster, at, violation, violation.excuse);
 }
 
 /** True for an event that only sends messages, as most events do. */
 function onlySendsMessages(effects: readonly Effect[]): boolean {
-  for (let at = 0; at < effects.length; at += 1) if (effects[at]?.kind !== "send") return false;
+  for (let index = 0; index < effects.length; index += 1) if (effects[index]?.kind !== "send") return false;
   return true;
 }
 
 /** Passes reports to the health checkers, and new versions to the linearizability checker before they can be read. */
 function checkEffects(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   member: Member,
   at: Micros,
   effects: readonly Effect[],
 ): void {
-  const { health, linearizability } = judging.verdicts;
+  const { health, linearizability } = context.verdicts;
   for (const effect of effects) {
     if (effect.kind === "report") recordEvent(cluster, health, at, member, effect.event);
     if (effect.kind !== "persist" || effect.change.kind !== "append") continue;
     recordAppend(health, at, member);
     for (const { requestId, term, index } of effect.change.entries) {
       if (requestId === 0) continue;
-      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, { term, logIndex: index }));
+      reportNonLinearizable(context, cluster, at, linearizability.placed(requestId, { term, logIndex: index }));
     }
   }
 }
@@ -278,72 +288,74 @@ export function isAllowedResurrection(
 }
 
 /** Reports an item that is there in spite of its acknowledged delete. Call this when versions of `id` may have met. */
-export function checkDeleted(judging: CheckContext, cluster: ClusterView, at: Micros, id: string): void {
-  const { truth, verdicts } = judging;
-  const standing = truth.truth.get(id);
-  const { write, item } = standing ?? {};
-  if (standing === undefined || write === undefined || item !== undefined || write.lost) return;
+export function checkDeleted(context: CheckContext, cluster: ClusterView, at: Micros, id: string): void {
+  const { truth, verdicts } = context;
+  const latest = truth.truth.get(id);
+  const { write, item } = latest ?? {};
+  if (latest === undefined || write === undefined || item !== undefined || write.lost) return;
   if (verdicts.peers?.cameBack.has(write.requestId) !== false) return;
-  if (!isResurrected(cluster, write, (shown) => compareToTruth(truth, id, shown, standing) < 0)) return;
-  reportResurrection(judging, cluster, at, write);
+  if (!isResurrected(cluster, write, (returnedVersion) => compareToTruth(truth, id, returnedVersion, latest) < 0))
+    return;
+  reportResurrection(context, cluster, at, write);
 }
 
 /** Reports a deleted item that is there again. */
 export function reportResurrection(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   at: Micros,
   write: AcknowledgedWrite,
 ): void {
-  judging.verdicts.peers?.cameBack.add(write.requestId);
+  context.verdicts.peers?.cameBack.add(write.requestId);
   const { operation, version, acknowledgedAt: since } = write;
   const { id: item } = operation;
   const message = `${quoteIfAmbiguous(item)} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
-  const { absence } = judging.verdicts.withdrawals;
-  reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
+  const { absence } = context.verdicts.withdrawals;
+  reportViolation(context, cluster, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
 }
 
 /** Reports an acknowledged write that is now lost. `to` is the write that replaced it, if that is known. */
 export function reportLostWrite(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   at: Micros,
   write: AcknowledgedWrite,
   to?: Version,
 ): void {
-  const { truth, verdicts } = judging;
+  const { truth, verdicts } = context;
   const { operation, version, acknowledgedAt: since } = write;
   for (const slot of holdersOf(truth, write)) verdicts.lostFrom.add(slot);
   verdicts.lastLost = write;
   const removed = (truth.peers === undefined ? cluster.members : []).filter(
     ({ id }) => !truth.slots.includes(slotOf(id)) && isHeldBy(write, slotOf(id)),
   );
-  const outside =
+  const removalText =
     removed.length === 0 ? "" : ` with the removal of ${removed.map(({ id }) => nameOf(id)).join(" and ")}`;
-  const winner = to === undefined ? outside : ` to ${describeVersion(to)}`;
+  const winner = to === undefined ? removalText : ` to ${describeVersion(to)}`;
   const message = `${labelOf(operation)}, acknowledged as ${describeVersion(version)}, is lost${winner}.`;
   const writtenAt = truth.peers?.began.get(write.requestId);
   const deletedAt = operation.kind === "delete" ? since : undefined;
-  const excuse = verdicts.looseCommits.whyLoose(version) || whyNotDurable(verdicts.standings, { writtenAt, deletedAt });
+  const exemption =
+    verdicts.looseCommits.whyLoose(version) || whyNotDurable(verdicts.standings, { writtenAt, deletedAt });
   if (operation.kind === "delete") {
-    reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message }, excuse);
+    reportViolation(context, cluster, at, { name: "DeletedStaysDeleted", since, message }, exemption);
   }
-  reportViolation(judging, cluster, at, { name: "AcknowledgedWritesKept", since, message }, excuse);
+  reportViolation(context, cluster, at, { name: "AcknowledgedWritesKept", since, message }, exemption);
 }
 
 /** Reports dirty reads: a client has read one of the entries that the replica `id` has now removed. */
 export function reportDirtyReads(
-  judging: CheckContext,
+  context: CheckContext,
   cluster: ClusterView,
   id: ReplicaId,
   undone: readonly Entry[],
   at: Micros,
 ): void {
-  const { readVersions, looseCommits, coverage } = judging.verdicts;
+  const { readVersions, looseCommits, coverage } = context.verdicts;
   if (readVersions.mayHaveForgotten(undone)) coverage.skipped.add("NoDirtyReads");
   for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
     const message = `${nameOf(client)} read ${quoteIfAmbiguous(itemId)} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
-    reportViolation(judging, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
+    reportViolation(context, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
   }
 }
 
@@ -353,30 +365,30 @@ export function verdictsOf(
   cluster: ClusterView,
   { count, doomed }: Losses,
 ): readonly Verdict[] {
-  const unable = whyOverloaded(cluster, verdicts.health);
+  const overloadReason = whyOverloaded(cluster, verdicts.health);
   return VERDICT_NAMES.flatMap((name) => {
-    const standing = verdicts.standings.get(name);
-    if (standing === undefined) return [];
-    const { excusedBy, brokenPromise, at, sequence } = standing;
+    const status = verdicts.standings.get(name);
+    if (status === undefined) return [];
+    const { excusedBy, brokenPromise, at, sequence } = status;
     const isOfHealth = name === "Liveness" || name === "LeaderStability";
-    const now = standing.withdrawnBy || (isOfHealth ? unable : "");
-    const withdrawnBy = excusedBy === "" ? now : excusedBy;
-    const verdict = { name, promised: now === "", withdrawnBy, brokenPromise, at, sequence };
-    const unrepaired = name === "Convergence" && standing.count === 0 ? verdicts.peers?.unrepaired : undefined;
+    const currentReason = status.withdrawnBy || (isOfHealth ? overloadReason : "");
+    const withdrawnBy = excusedBy === "" ? currentReason : excusedBy;
+    const verdict = { name, promised: currentReason === "", withdrawnBy, brokenPromise, at, sequence };
+    const unrepaired = name === "Convergence" && status.count === 0 ? verdicts.peers?.unrepaired : undefined;
     if (unrepaired !== undefined)
-      return [{ ...verdict, ...unrepaired, count: 1, withdrawnBy: reasonSince(standing, unrepaired.at) }];
-    if (name !== "AcknowledgedWritesKept") return [{ ...verdict, count: standing.count, message: standing.message }];
+      return [{ ...verdict, ...unrepaired, count: 1, withdrawnBy: reasonSince(status, unrepaired.at) }];
+    if (name !== "AcknowledgedWritesKept") return [{ ...verdict, count: status.count, message: status.message }];
     const holders = new Set([...verdicts.lostFrom, ...holdersOfAll(truth, doomed)]);
     const heldBy = [...holders].sort((a, b) => a - b).map((slot) => replicaId(slot + 1));
     const isOver = count > doomed.size;
     const { needed, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
     const removed = operation?.kind === "delete" ? operation.id : undefined;
-    const lost = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
-    const message = [lost, standing.message].filter((words) => words !== "").join(" ");
+    const lossText = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
+    const message = [lossText, status.message].filter((text) => text !== "").join(" ");
     return [
       {
         ...verdict,
-        count: standing.count === 0 && cluster.controller === undefined ? 0 : count,
+        count: status.count === 0 && cluster.controller === undefined ? 0 : count,
         message,
         heldBy,
         needed,

@@ -25,13 +25,20 @@ function findMessage(
   { flight, from, to, sentAt }: MessageIdentity,
 ): Partial<Pick<Inspection, "message" | "fate">> {
   if (sentAt > at || (sentAt === at && flight >= state.nextFlight)) return { fate: { kind: "unsent" } };
-  const isIt = (one: QueuedInput): one is InFlightMessage =>
-    one.kind === "message" && one.id === flight && one.from === from && one.to === to && one.sentAt === sentAt;
+  const isIt = (input: QueuedInput): input is InFlightMessage =>
+    input.kind === "message" &&
+    input.id === flight &&
+    input.from === from &&
+    input.to === to &&
+    input.sentAt === sentAt;
   const queued = state.queue.unordered().find(isIt);
   if (queued) return { message: readMessage(queued.message), fate: { kind: "inFlight", at: queued.deliverAt } };
-  const lost = monitorOf(state).lostFlights.find(isIt);
-  if (lost === undefined) return {};
-  return { message: readMessage(lost.message), fate: { kind: lost.lostAt > at ? "doomed" : "lost", at: lost.lostAt } };
+  const lostMessage = monitorOf(state).lostFlights.find(isIt);
+  if (lostMessage === undefined) return {};
+  return {
+    message: readMessage(lostMessage.message),
+    fate: { kind: lostMessage.lostAt > at ? "doomed" : "lost", at: lostMessage.lostAt },
+  };
 }
 
 function listStored({ entries, peerDisk }: Disk): RecordList {
@@ -51,15 +58,15 @@ function listQueue(state: ClusterState, member: Member): RecordList {
 
 function findOwnVersion({ peerDisk, snapshot }: Disk, id: string | undefined): DataRecord | undefined {
   if (peerDisk === undefined || id === undefined) return undefined;
-  const written = peerDisk.versions.get(id)?.map(readStored);
-  return (written ?? snapshot.items.filter((item) => item.id === id).map(readItem)).at(-1);
+  const records = peerDisk.versions.get(id)?.map(readStored);
+  return (records ?? snapshot.items.filter((item) => item.id === id).map(readItem)).at(-1);
 }
 
 function readReplica(state: ClusterState, member: Member, message: MessageContents | undefined): InspectedReplica {
   const { alive, status, disk } = member;
   const { currentTerm, votedFor } = alive ? status : disk;
   const summary = message?.summary;
-  const compared = summary?.kind === "appendEntries" ? [summary.prevLogIndex, summary.prevLogIndex + 1] : [];
+  const comparedIndexes = summary?.kind === "appendEntries" ? [summary.prevLogIndex, summary.prevLogIndex + 1] : [];
   return {
     currentTerm,
     votedFor,
@@ -68,20 +75,20 @@ function readReplica(state: ClusterState, member: Member, message: MessageConten
     snapshotIndex: disk.snapshot.lastIncludedIndex,
     stored: listStored(disk),
     queue: listQueue(state, member),
-    terms: Object.fromEntries(compared.map((index) => [index, termAt(disk, index)])),
+    terms: Object.fromEntries(comparedIndexes.map((index) => [index, termAt(disk, index)])),
     ownVersion: findOwnVersion(disk, message?.carried?.records[0]?.id),
   };
 }
 
-/** `known` stands in for a message that is no longer in flight. */
+/** `knownContents` stands in for a message that is no longer in flight. */
 export function inspect(
   state: ClusterState,
   at: Micros,
   target: InspectionTarget,
-  known?: MessageContents,
+  knownContents?: MessageContents,
 ): Inspection {
   const address = target.kind === "replica" ? target.replicaId : target.to;
-  const { message = known, fate } = target.kind === "message" ? findMessage(state, at, target) : {};
+  const { message = knownContents, fate } = target.kind === "message" ? findMessage(state, at, target) : {};
   const member = state.members.find(({ id }) => id === address);
   const client = state.clients.find(({ id }) => id === address);
   const process = member?.alive === false ? "down" : member?.conditions.paused ? "paused" : "up";

@@ -11,8 +11,8 @@ export const MAX_LISTED_RECORDS = 10;
 
 type Details = Omit<MessageContents, "summary">;
 
-export function listFirst<Value>(values: readonly Value[], read: (value: Value) => DataRecord): RecordList {
-  return { records: values.slice(0, MAX_LISTED_RECORDS).map(read), total: values.length };
+export function listFirst<Value>(values: readonly Value[], toRecord: (value: Value) => DataRecord): RecordList {
+  return { records: values.slice(0, MAX_LISTED_RECORDS).map(toRecord), total: values.length };
 }
 
 function readOperation(operation: Operation): DataRecord {

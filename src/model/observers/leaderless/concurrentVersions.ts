@@ -29,26 +29,27 @@ export interface ConcurrentVersion {
 export function versionsOnDisks({
   members,
 }: Pick<ClusterView, "members">): ReadonlyMap<string, readonly ConcurrentVersion[]> {
-  const all = new Map<string, ConcurrentVersion[]>();
-  const note = (stored: StoredVersion, holder: ReplicaId) => {
-    const versions = all.get(stored.id) ?? [];
-    all.set(stored.id, versions);
-    const known = versions.find((one) => compareVersions(one.stored.version, stored.version) === 0);
-    if (known === undefined) versions.push({ stored, heldBy: [holder] });
-    else if (!known.heldBy.includes(holder)) known.heldBy.push(holder);
+  const versionsById = new Map<string, ConcurrentVersion[]>();
+  const addHolder = (stored: StoredVersion, holder: ReplicaId) => {
+    const versions = versionsById.get(stored.id) ?? [];
+    versionsById.set(stored.id, versions);
+    const existing = versions.find((version) => compareVersions(version.stored.version, stored.version) === 0);
+    if (existing === undefined) versions.push({ stored, heldBy: [holder] });
+    else if (!existing.heldBy.includes(holder)) existing.heldBy.push(holder);
   };
   for (const { id, disk } of members) {
-    for (const held of disk.peerDisk?.versions.values() ?? []) for (const stored of held) note(stored, id);
-    for (const { stored } of disk.peerDisk?.hints ?? []) note(stored, id);
+    for (const storedVersions of disk.peerDisk?.versions.values() ?? [])
+      for (const stored of storedVersions) addHolder(stored, id);
+    for (const { stored } of disk.peerDisk?.hints ?? []) addHolder(stored, id);
   }
-  return all;
+  return versionsById;
 }
 
 /** The versions of an item that no other of its versions replaces, the earliest stamp first. */
-export function unreconciled(held: readonly ConcurrentVersion[]): readonly ConcurrentVersion[] {
-  const none: readonly StoredVersion[] = [];
-  const stay = held.reduce((kept, { stored }) => mergeVersion(kept, stored, "siblings"), none);
-  return stay.flatMap((stored) => held.find((one) => one.stored === stored) ?? []);
+export function unreconciled(versions: readonly ConcurrentVersion[]): readonly ConcurrentVersion[] {
+  const noVersions: readonly StoredVersion[] = [];
+  const stay = versions.reduce((merged, { stored }) => mergeVersion(merged, stored, "siblings"), noVersions);
+  return stay.flatMap((stored) => versions.find((version) => version.stored === stored) ?? []);
 }
 
 /** An item with conflicting versions, and the two texts that differ most. */
@@ -64,42 +65,54 @@ export interface ConflictedItem {
   readonly isOwn: boolean;
 }
 
-function cosineSimilarity(one: Item, other: Item): number {
-  const { values } = other.embedding;
-  return one.embedding.values.reduce((sum, value, at) => sum + value * (values[at] ?? 0), 0);
+function cosineSimilarity(a: Item, b: Item): number {
+  const { values } = b.embedding;
+  return a.embedding.values.reduce((sum, value, index) => sum + value * (values[index] ?? 0), 0);
 }
 
 function textsOf(versions: readonly ConcurrentVersion[]): Pick<ConflictedItem, "texts" | "likeness"> {
-  const written = versions.flatMap(({ stored }) => (stored.item === undefined ? [] : [{ stored, item: stored.item }]));
-  const newest = written.at(-1);
+  const writtenItems = versions.flatMap(({ stored }) =>
+    stored.item === undefined ? [] : [{ stored, item: stored.item }],
+  );
+  const newest = writtenItems.at(-1);
   if (newest === undefined) return { texts: [], likeness: 1 };
-  let earlier: StoredVersion | undefined;
-  let likeness = 1;
-  for (const { stored, item } of written) {
-    const like = cosineSimilarity(item, newest.item);
-    if (countDistinctVersions([{ stored }, newest]) < 2 || (earlier !== undefined && like >= likeness)) continue;
-    earlier = stored;
-    likeness = like;
+  let leastSimilar: StoredVersion | undefined;
+  let lowestSimilarity = 1;
+  for (const { stored, item } of writtenItems) {
+    const similarity = cosineSimilarity(item, newest.item);
+    if (
+      countDistinctVersions([{ stored }, newest]) < 2 ||
+      (leastSimilar !== undefined && similarity >= lowestSimilarity)
+    )
+      continue;
+    leastSimilar = stored;
+    lowestSimilarity = similarity;
   }
-  return { texts: earlier === undefined ? [newest.stored] : [earlier, newest.stored], likeness };
+  return {
+    texts: leastSimilar === undefined ? [newest.stored] : [leastSimilar, newest.stored],
+    likeness: lowestSimilarity,
+  };
 }
 
-/** The items of `held` with conflicting versions: the user's first, then the most different texts, then the newest. */
+/**
+ * The items of `versionsById` with conflicting versions: the user's first, then the most different texts, then the
+ * newest.
+ */
 export function listConflictedItems(
-  held: ReadonlyMap<string, readonly ConcurrentVersion[]>,
+  versionsById: ReadonlyMap<string, readonly ConcurrentVersion[]>,
   { writes }: Pick<ClusterView, "writes">,
 ): readonly ConflictedItem[] {
   const ownRequests = new Set(writes.map(({ requestId }) => requestId));
-  const apart = [...held].flatMap(([id, all]): readonly ConflictedItem[] => {
-    if (all.length < 2) return [];
-    const versions = unreconciled(all);
+  const conflicts = [...versionsById].flatMap(([id, itemVersions]): readonly ConflictedItem[] => {
+    if (itemVersions.length < 2) return [];
+    const versions = unreconciled(itemVersions);
     const isOwn = versions.some(({ stored }) => ownRequests.has(stored.requestId));
     return versions.length < 2 ? [] : [{ id, versions, isOwn, ...textsOf(versions) }];
   });
   const newest = ({ versions }: ConflictedItem) => versions[versions.length - 1]?.stored.version;
-  return apart.sort((a, b) => {
-    const [one, other] = [newest(a), newest(b)];
-    const isLater = one === undefined || other === undefined ? 0 : compareVersions(other, one);
+  return conflicts.sort((a, b) => {
+    const [version, newestOfB] = [newest(a), newest(b)];
+    const isLater = version === undefined || newestOfB === undefined ? 0 : compareVersions(newestOfB, version);
     return Number(b.isOwn) - Number(a.isOwn) || b.texts.length - a.texts.length || a.likeness - b.likeness || isLater;
   });
 }
@@ -114,26 +127,27 @@ export function versionText({ item, version: { stamp }, requestId }: StoredVersi
 /** The first conflict between the two sides of the current partition; undefined if there is none. */
 function findPartitionConflict(cluster: ClusterView, at: Micros): PartitionConflict | undefined {
   const { links, partitionedAt } = cluster.network;
-  const isCut = (one: ReplicaId, other: ReplicaId) => links.get(linkKey(one, other))?.cut === true;
+  const isDisconnected = (from: ReplicaId, to: ReplicaId) => links.get(linkKey(from, to))?.cut === true;
   for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(cluster), cluster)) {
-    const [earlier, later] = texts.map(versionText);
-    if (earlier === undefined || later === undefined || !isCut(earlier.writer, later.writer)) continue;
+    const [earlierText, laterText] = texts.map(versionText);
+    if (earlierText === undefined || laterText === undefined || !isDisconnected(earlierText.writer, laterText.writer))
+      continue;
     // Under some rules no text stays beside a later delete.
     if (versions.at(-1)?.stored.item === undefined) continue;
-    return { at, since: partitionedAt, id, count: countDistinctVersions(versions), texts: [earlier, later] };
+    return { at, since: partitionedAt, id, count: countDistinctVersions(versions), texts: [earlierText, laterText] };
   }
   return undefined;
 }
 
-/** The conflict to show after a command that is about to be executed. `before` is the conflict shown so far. */
+/** The conflict to show after a command that is about to be executed. `previous` is the conflict shown so far. */
 export function conflictAfter(
-  before: PartitionConflict | undefined,
+  previous: PartitionConflict | undefined,
   { kind }: Command,
   cluster: ClusterView,
   at: Micros,
 ): PartitionConflict | undefined {
   if (hasEffect({ kind }, "disconnect")) return undefined;
-  if (kind !== "heal") return before;
-  const stood = [...cluster.network.links.values()].some(({ cut }) => cut);
-  return stood ? findPartitionConflict(cluster, at) : before;
+  if (kind !== "heal") return previous;
+  const isPartitioned = [...cluster.network.links.values()].some(({ cut }) => cut);
+  return isPartitioned ? findPartitionConflict(cluster, at) : previous;
 }

@@ -28,24 +28,30 @@ const RULES: readonly ConflictRule[] = ["lastWrite", "siblings", "mean", "newest
 
 /** The versions that replicas keep under the conflict rule `rule`. `versions` must be in order of stamp. */
 function keptUnder(rule: ConflictRule, versions: readonly ConcurrentVersion[]): readonly StoredVersion[] {
-  const stored = versions.map((one) => one.stored);
+  const stored = versions.map((version) => version.stored);
   return rule === "lastWrite" ? stored.slice(-1) : stored;
 }
 
-/** The items of a replica that has received every version on any disk, except for the items in `apart`. */
+/** The items of a replica that has received every version on any disk, except for the items in `conflictedIds`. */
 function storeWithout(
   { members }: Pick<ClusterState, "members">,
-  held: ReadonlyMap<string, readonly ConcurrentVersion[]>,
-  apart: ReadonlySet<string>,
+  versionsById: ReadonlyMap<string, readonly ConcurrentVersion[]>,
+  conflictedIds: ReadonlySet<string>,
 ): ItemStore {
-  const [first, ...others] = new Set(members.map(({ disk }) => disk.snapshot));
+  const [first, ...otherSnapshots] = new Set(members.map(({ disk }) => disk.snapshot));
   const store = createItemStore(present(first, "a replica"));
-  for (const { items } of others)
+  for (const { items } of otherSnapshots)
     for (const item of items) if (!store.items.has(item.id)) replaceItem(store, item.id, item);
   for (const { disk } of members) {
     for (const id of disk.peerDisk?.versions.keys() ?? []) {
-      if (!apart.has(id))
-        updateVisibleItems(store, id, [], keptUnder("lastWrite", unreconciled(held.get(id) ?? [])), "lastWrite");
+      if (!conflictedIds.has(id))
+        updateVisibleItems(
+          store,
+          id,
+          [],
+          keptUnder("lastWrite", unreconciled(versionsById.get(id) ?? [])),
+          "lastWrite",
+        );
     }
   }
   return store;
@@ -77,59 +83,62 @@ interface ItemOutcomes {
  */
 function outcomesOf(
   items: readonly ConflictedItem[],
-  all: readonly ConflictedItem[],
+  conflicts: readonly ConflictedItem[],
   store: ItemStore,
   k: number,
   query: Embedding | undefined,
 ): readonly ItemOutcomes[] {
-  const before = new Map<string, readonly StoredVersion[]>();
+  const keptById = new Map<string, readonly StoredVersion[]>();
   const byRule = RULES.map((rule) => {
-    for (const { id, versions } of all) {
-      const kept = keptUnder(rule, versions);
-      updateVisibleItems(store, id, before.get(id) ?? [], kept, rule);
-      before.set(id, kept);
+    for (const { id, versions } of conflicts) {
+      const keptVersions = keptUnder(rule, versions);
+      updateVisibleItems(store, id, keptById.get(id) ?? [], keptVersions, rule);
+      keptById.set(id, keptVersions);
     }
-    const own = query && answerOf(store, query, k);
+    const ownAnswer = query && answerOf(store, query, k);
     return items.map(({ versions, texts }): RuleOutcome => {
       const hasDifferentVectors = new Set(texts.map(({ item }) => item?.embedding.digestLow)).size > 1;
-      const stays = visibleItems(keptUnder(rule, versions), rule);
+      const keptItems = visibleItems(keptUnder(rule, versions), rule);
       return {
         rule,
-        shown: stays,
+        shown: keptItems,
         // Rounding can change the mean of equal vectors.
-        isMixed: hasDifferentVectors && stays.some((item) => !isWritten(item, versions)),
+        isMixed: hasDifferentVectors && keptItems.some((item) => !isWritten(item, versions)),
         answers: texts.flatMap(({ item }) => (item === undefined ? [] : [answerOf(store, item.embedding, k)])),
-        own,
+        own: ownAnswer,
       };
     });
   });
-  return items.map((item, at) => ({ item, outcomes: byRule.flatMap((outcomes) => outcomes[at] ?? []) }));
+  return items.map((item, index) => ({ item, outcomes: byRule.flatMap((outcomes) => outcomes[index] ?? []) }));
 }
 
 /** Number of different results that the rules give for the same searches: the text that each search finds, or none. */
 export function countDifferentResults(id: string, outcomes: readonly RuleOutcome[]): number {
   const results = outcomes.map(({ answers }) =>
     answers.map((answer) => {
-      const stamp = answer.find((found) => found.id === id)?.version.stamp;
+      const stamp = answer.find((result) => result.id === id)?.version.stamp;
       return stamp === undefined ? "none" : `${stamp.coordinator} ${stamp.count}`;
     }),
   );
-  return new Set(results.map((found) => found.join())).size;
+  return new Set(results.map((ids) => ids.join())).size;
 }
 
 /**
- * The items among which the conflict to be shown is chosen, `told` first. The user's conflicts exclude the workload's.
- * There are fewer candidates if searches take long.
+ * The items among which the conflict to be shown is chosen, `preferredId` first. The user's conflicts exclude the
+ * workload's. There are fewer candidates if searches take long.
  */
 function candidatesOf(
-  apart: readonly ConflictedItem[],
-  told: string | undefined,
+  conflicts: readonly ConflictedItem[],
+  preferredId: string | undefined,
   store: ItemStore,
 ): readonly ConflictedItem[] {
-  const most = Math.min(MAX_CONFLICTS, Math.max(1, Math.floor(MAX_VECTOR_COMPARISONS / store.items.size)));
-  const own = apart.filter(({ isOwn }) => isOwn);
-  const items = own.length > 0 ? own : apart;
-  return [...items.filter(({ id }) => id === told), ...items.filter(({ id }) => id !== told)].slice(0, most);
+  const limit = Math.min(MAX_CONFLICTS, Math.max(1, Math.floor(MAX_VECTOR_COMPARISONS / store.items.size)));
+  const userConflicts = conflicts.filter(({ isOwn }) => isOwn);
+  const items = userConflicts.length > 0 ? userConflicts : conflicts;
+  return [...items.filter(({ id }) => id === preferredId), ...items.filter(({ id }) => id !== preferredId)].slice(
+    0,
+    limit,
+  );
 }
 
 function titleOf({ id, versions }: ConflictedItem): string {
@@ -137,29 +146,37 @@ function titleOf({ id, versions }: ConflictedItem): string {
 }
 
 /** All conflicts, and the outcomes for the item `id`, or else for the candidate where the rules differ most. */
-export function conflictsIn(state: ClusterState, id?: string, query?: Embedding, told?: string): Conflicts {
-  const held = versionsOnDisks(state);
-  const apart = listConflictedItems(held, state);
-  if (apart.length === 0) return { items: [], shown: undefined };
-  const store = storeWithout(state, held, new Set(apart.map((one) => one.id)));
+export function conflictsIn(state: ClusterState, id?: string, query?: Embedding, preferredId?: string): Conflicts {
+  const versionsById = versionsOnDisks(state);
+  const conflicts = listConflictedItems(versionsById, state);
+  if (conflicts.length === 0) return { items: [], shown: undefined };
+  const store = storeWithout(state, versionsById, new Set(conflicts.map((item) => item.id)));
   const { k } = state.config.workload;
-  const wanted = apart.filter((one) => one.id === id);
-  const compared = outcomesOf(wanted.length > 0 ? wanted : candidatesOf(apart, told, store), apart, store, k, query);
-  const differences = compared.map(({ item, outcomes }) => countDifferentResults(item.id, outcomes));
-  const most = compared[differences.indexOf(Math.max(...differences))];
-  const { item: chosen, outcomes } = present(most, "an outcome of a conflict");
-  const shown: ItemConflict = {
-    id: chosen.id,
-    versions: chosen.versions.toReversed(),
-    texts: chosen.texts.flatMap((stored) => {
+  const requestedConflicts = conflicts.filter((item) => item.id === id);
+  const itemOutcomes = outcomesOf(
+    requestedConflicts.length > 0 ? requestedConflicts : candidatesOf(conflicts, preferredId, store),
+    conflicts,
+    store,
+    k,
+    query,
+  );
+  const differences = itemOutcomes.map(({ item, outcomes }) => countDifferentResults(item.id, outcomes));
+  const mostDifferent = itemOutcomes[differences.indexOf(Math.max(...differences))];
+  const { item: chosenItem, outcomes } = present(mostDifferent, "an outcome of a conflict");
+  const conflict: ItemConflict = {
+    id: chosenItem.id,
+    versions: chosenItem.versions.toReversed(),
+    texts: chosenItem.texts.flatMap((stored) => {
       const text = versionText(stored);
       return text === undefined ? [] : [{ ...text, version: stored.version }];
     }),
     outcomes,
   };
-  const named = [chosen, ...apart.filter((one) => one !== chosen)].slice(0, MAX_CONFLICTS);
+  const listedConflicts = [chosenItem, ...conflicts.filter((item) => item !== chosenItem)].slice(0, MAX_CONFLICTS);
   return {
-    items: apart.filter((one) => named.includes(one)).map((one) => ({ id: one.id, title: titleOf(one) })),
-    shown,
+    items: conflicts
+      .filter((item) => listedConflicts.includes(item))
+      .map((item) => ({ id: item.id, title: titleOf(item) })),
+    shown: conflict,
   };
 }

@@ -45,67 +45,78 @@ export interface DivergenceState {
 }
 
 /** The state before the first write, in which no replica lacks anything. */
-export function createDivergenceState(replicaCount: number, beginning: Snapshot): DivergenceState {
+export function createDivergenceState(replicaCount: number, initialSnapshot: Snapshot): DivergenceState {
   const missing = Array.from({ length: replicaCount }, () => new Map<string, Micros>());
-  return { newest: new Map(), missing, gone: 0, written: [], beginning };
+  return { newest: new Map(), missing, gone: 0, written: [], beginning: initialSnapshot };
 }
 
 /** The newest version of an item on a disk: "start" for the initial version, undefined if the disk has none. */
 function newestOnDisk(
   { disk: { peerDisk, snapshot } }: Member,
   id: string,
-  beginning: Snapshot,
+  initialSnapshot: Snapshot,
 ): StoredVersion | "start" | undefined {
-  const held = peerDisk?.versions.get(id);
-  if (held !== undefined) return held[held.length - 1];
-  return snapshot === beginning && isInitialItem(beginning, id) ? "start" : undefined;
+  const storedVersions = peerDisk?.versions.get(id);
+  if (storedVersions !== undefined) return storedVersions[storedVersions.length - 1];
+  return snapshot === initialSnapshot && isInitialItem(initialSnapshot, id) ? "start" : undefined;
 }
 
 /**
- * True if a disk whose newest version is `top` is up to date. Without a `newest` version (the item was never written,
- * or all is forgotten), the disk has to have the item if others have it.
+ * True if a disk whose newest version is `newestStored` is up to date. Without a `newest` version (the item was never
+ * written, or all is forgotten), the disk has to have the item if others have it.
  */
 function isUpToDate(
-  top: StoredVersion | "start" | undefined,
+  newestStored: StoredVersion | "start" | undefined,
   newest: NewestVersion | undefined,
   othersHave: () => boolean,
 ): boolean {
-  if (newest === undefined) return top !== undefined || !othersHave();
+  if (newest === undefined) return newestStored !== undefined || !othersHave();
   // A disk that has forgotten a delete lacks nothing.
-  if (top === undefined) return newest.item === undefined;
-  if (top === "start") return isInitialVersion(newest.version);
-  return compareVersions(top.version, newest.version) >= 0;
+  if (newestStored === undefined) return newest.item === undefined;
+  if (newestStored === "start") return isInitialVersion(newest.version);
+  return compareVersions(newestStored.version, newest.version) >= 0;
 }
 
-/** Notes that the disk of `replica` now holds the versions `held` of item `id`. */
+/** Notes that the disk of `replica` now holds `storedVersions` of item `id`. */
 export function recordHeldVersions(
-  peers: DivergenceState,
+  divergence: DivergenceState,
   { members }: Pick<ClusterView, "members">,
   replica: ReplicaId,
   id: string,
-  held: readonly StoredVersion[],
+  storedVersions: readonly StoredVersion[],
   at: Micros,
 ): void {
-  const top = held[held.length - 1];
-  const known = peers.newest.get(id);
-  const order = top === undefined || known === undefined ? 0 : compareVersions(top.version, known.version);
-  const isNewer = top !== undefined && !isInitialVersion(top.version) && (known === undefined || order > 0);
+  const newestStored = storedVersions[storedVersions.length - 1];
+  const knownNewest = divergence.newest.get(id);
+  const comparison =
+    newestStored === undefined || knownNewest === undefined
+      ? 0
+      : compareVersions(newestStored.version, knownNewest.version);
+  const isNewer =
+    newestStored !== undefined &&
+    !isInitialVersion(newestStored.version) &&
+    (knownNewest === undefined || comparison > 0);
   let isWithdrawn = false;
   if (isNewer) {
-    const isMissed = known !== undefined && peers.missing.some((lacking) => lacking.has(id));
-    const replaced = isMissed
-      ? [...known.replaced, { version: known.version, since: known.since }].slice(-MAX_TIMED_WRITES)
+    const isMissed = knownNewest !== undefined && divergence.missing.some((missingItems) => missingItems.has(id));
+    const replacedWrites = isMissed
+      ? [...knownNewest.replaced, { version: knownNewest.version, since: knownNewest.since }].slice(-MAX_TIMED_WRITES)
       : [];
-    peers.newest.set(id, { version: top.version, item: top.item, since: at, replaced });
-    if (!peers.written.includes(id)) peers.written = [...peers.written, id].slice(-MAX_RECENT_ITEMS);
-  } else if (known !== undefined && (top === undefined || order < 0)) {
+    divergence.newest.set(id, {
+      version: newestStored.version,
+      item: newestStored.item,
+      since: at,
+      replaced: replacedWrites,
+    });
+    if (!divergence.written.includes(id)) divergence.written = [...divergence.written, id].slice(-MAX_RECENT_ITEMS);
+  } else if (knownNewest !== undefined && (newestStored === undefined || comparison < 0)) {
     // If no disk has the newest version any more, as after a forgotten delete, the newest of the rest takes its place.
-    isWithdrawn = findNewest(peers, members, id, at);
+    isWithdrawn = findNewest(divergence, members, id, at);
   }
   for (const member of members) {
-    if (isWithdrawn || member.id === replica) peers.missing[slotOf(member.id)]?.delete(id);
+    if (isWithdrawn || member.id === replica) divergence.missing[slotOf(member.id)]?.delete(id);
     else if (!isNewer) continue;
-    updateMissing(peers, members, member, id);
+    updateMissing(divergence, members, member, id);
   }
 }
 
@@ -116,24 +127,25 @@ function findNewest(
   id: string,
   at: Micros,
 ): boolean {
-  let best: StoredVersion | undefined;
+  let newestStored: StoredVersion | undefined;
   for (const member of members) {
-    const top = newestOnDisk(member, id, beginning);
-    if (top === undefined || top === "start") continue;
-    if (best === undefined || compareVersions(top.version, best.version) > 0) best = top;
+    const memberNewest = newestOnDisk(member, id, beginning);
+    if (memberNewest === undefined || memberNewest === "start") continue;
+    if (newestStored === undefined || compareVersions(memberNewest.version, newestStored.version) > 0)
+      newestStored = memberNewest;
   }
-  const known = newest.get(id);
-  if (best === undefined) return newest.delete(id);
-  if (known !== undefined && compareVersions(best.version, known.version) === 0) return false;
-  const { version, item } = best;
-  const replaced = known?.replaced.filter((write) => compareVersions(write.version, version) <= 0) ?? [];
-  newest.set(id, { version, item, since: at, replaced });
+  const knownNewest = newest.get(id);
+  if (newestStored === undefined) return newest.delete(id);
+  if (knownNewest !== undefined && compareVersions(newestStored.version, knownNewest.version) === 0) return false;
+  const { version, item } = newestStored;
+  const replacedWrites = knownNewest?.replaced.filter((write) => compareVersions(write.version, version) <= 0) ?? [];
+  newest.set(id, { version, item, since: at, replaced: replacedWrites });
   return true;
 }
 
-function findOldestMissedWrite(top: StoredVersion | "start" | undefined, newest: NewestVersion): TimedWrite {
+function findOldestMissedWrite(newestStored: StoredVersion | "start" | undefined, newest: NewestVersion): TimedWrite {
   const isMissed = ({ version }: TimedWrite): boolean =>
-    top === undefined || top === "start" || compareVersions(version, top.version) > 0;
+    newestStored === undefined || newestStored === "start" || compareVersions(version, newestStored.version) > 0;
   return newest.replaced.find(isMissed) ?? newest;
 }
 
@@ -144,32 +156,34 @@ function updateMissing(
   member: Member,
   id: string,
 ): void {
-  const lacking = missing[slotOf(member.id)];
-  const known = newest.get(id);
-  const top = newestOnDisk(member, id, beginning);
-  const othersHave = () => members.some((other) => newestOnDisk(other, id, beginning) !== undefined);
-  if (isUpToDate(top, known, othersHave)) lacking?.delete(id);
-  else if (!lacking?.has(id)) lacking?.set(id, known === undefined ? ZERO : findOldestMissedWrite(top, known).since);
+  const missingItems = missing[slotOf(member.id)];
+  const knownNewest = newest.get(id);
+  const newestStored = newestOnDisk(member, id, beginning);
+  const othersHave = () => members.some((otherMember) => newestOnDisk(otherMember, id, beginning) !== undefined);
+  if (isUpToDate(newestStored, knownNewest, othersHave)) missingItems?.delete(id);
+  else if (!missingItems?.has(id))
+    missingItems?.set(id, knownNewest === undefined ? ZERO : findOldestMissedWrite(newestStored, knownNewest).since);
 }
 
 /** Updates all items after a disk was replaced, perhaps the only one with an item's newest version. */
 export function recordReplacedDisk(
-  peers: DivergenceState,
+  divergence: DivergenceState,
   { members, now }: Pick<ClusterView, "members" | "now">,
   replica: ReplicaId,
 ): void {
-  const { newest, beginning } = peers;
+  const { newest, beginning } = divergence;
   for (const id of [...newest.keys()]) {
-    findNewest(peers, members, id, now);
-    for (const member of members) updateMissing(peers, members, member, id);
+    findNewest(divergence, members, id, now);
+    for (const member of members) updateMissing(divergence, members, member, id);
   }
-  peers.written = peers.written.filter((id) => newest.has(id));
+  divergence.written = divergence.written.filter((id) => newest.has(id));
   if (members.find(({ id }) => id === replica)?.disk.snapshot === beginning) return;
   for (const { id } of beginning.items) {
     if (newest.has(id)) continue;
     for (const member of members) {
       // An item that no replica has any more is missing on none.
-      if (member.id === replica || peers.missing[slotOf(member.id)]?.has(id)) updateMissing(peers, members, member, id);
+      if (member.id === replica || divergence.missing[slotOf(member.id)]?.has(id))
+        updateMissing(divergence, members, member, id);
     }
   }
 }
@@ -180,58 +194,68 @@ export function behindBy(
   { id, addedAt }: Member,
   now: Micros,
 ): { readonly lag: Micros; readonly entries: number } {
-  const lacking = missing[slotOf(id)];
+  const missingItems = missing[slotOf(id)];
   let oldest = now;
-  for (const since of lacking?.values() ?? []) oldest = earlier(oldest, since);
-  return { lag: oldest === now ? ZERO : between(later(oldest, addedAt), now), entries: lacking?.size ?? 0 };
+  for (const missingSince of missingItems?.values() ?? []) oldest = earlier(oldest, missingSince);
+  return { lag: oldest === now ? ZERO : between(later(oldest, addedAt), now), entries: missingItems?.size ?? 0 };
 }
 
 function countUpToDateReplicas({ missing, gone }: DivergenceState, id: string): number {
-  return missing.filter((lacking) => !lacking.has(id)).length - gone;
+  return missing.filter((missingItems) => !missingItems.has(id)).length - gone;
 }
 
-function itemStatusOf(peers: DivergenceState, { id: replica, disk }: Member, id: string): ItemStatus {
-  const held = disk.peerDisk?.versions.get(id) ?? [];
-  if (held.length > 1) return "conflict";
-  if (peers.missing[slotOf(replica)]?.has(id) !== true) {
-    return countUpToDateReplicas(peers, id) === peers.missing.length - peers.gone ? "everywhere" : "newest";
+function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: Member, id: string): ItemStatus {
+  const storedVersions = disk.peerDisk?.versions.get(id) ?? [];
+  if (storedVersions.length > 1) return "conflict";
+  if (divergence.missing[slotOf(replica)]?.has(id) !== true) {
+    return countUpToDateReplicas(divergence, id) === divergence.missing.length - divergence.gone
+      ? "everywhere"
+      : "newest";
   }
-  const isThere = held.length > 0 || (disk.snapshot === peers.beginning && isInitialItem(peers.beginning, id));
+  const isThere =
+    storedVersions.length > 0 || (disk.snapshot === divergence.beginning && isInitialItem(divergence.beginning, id));
   return isThere ? "outdated" : "missing";
 }
 
 /** The part of a replica's frame that exists only in leaderless clusters. */
-export function leaderlessFrame(peers: DivergenceState, member: Member): LeaderlessFrame {
-  const lacking = peers.missing[slotOf(member.id)] ?? new Map<string, Micros>();
+export function leaderlessFrame(divergence: DivergenceState, member: Member): LeaderlessFrame {
+  const missingItems = divergence.missing[slotOf(member.id)] ?? new Map<string, Micros>();
   const ranges = new Array<boolean>(RANGES).fill(true);
-  for (const id of lacking.keys()) ranges[Math.floor(leafOf(id) / RANGES)] = false;
+  for (const id of missingItems.keys()) ranges[Math.floor(leafOf(id) / RANGES)] = false;
   const hints = new Map<ReplicaId, number>();
   for (const { to } of member.disk.peerDisk?.hints ?? []) hints.set(to, (hints.get(to) ?? 0) + 1);
   return {
-    lacks: lacking.size,
+    lacks: missingItems.size,
     ranges,
     hints: [...hints].map(([to, count]) => ({ to, count })).sort((a, b) => a.to - b.to),
-    standings: peers.written.map((id) => itemStatusOf(peers, member, id)),
+    standings: divergence.written.map((id) => itemStatusOf(divergence, member, id)),
   };
 }
 
 /** The items written last, as a frame shows them. */
 export function writtenItems(
-  peers: DivergenceState,
+  divergence: DivergenceState,
   { workload: { catalogue } }: Pick<ClusterView, "workload">,
   { truth }: GroundTruth,
 ): readonly WrittenItem[] {
-  return peers.written.flatMap((id) => {
-    const newest = peers.newest.get(id);
+  return divergence.written.flatMap((id) => {
+    const newest = divergence.newest.get(id);
     if (newest === undefined) return [];
     const { version, item } = newest;
-    const payload = item?.payload ?? catalogue.find((known) => known.id === id)?.drafts[0]?.payload;
+    const payload = item?.payload ?? catalogue.find((catalogueItem) => catalogueItem.id === id)?.drafts[0]?.payload;
     const last = truth.get(id)?.write;
     // A lost write may come back with a message that was under way.
     const isOverwritten = last?.lost === true && compareVersions(last.version, version) !== 0;
     const isDeleted = item === undefined;
     return [
-      { id, name: payload?.name ?? id, version, isDeleted, copies: countUpToDateReplicas(peers, id), isOverwritten },
+      {
+        id,
+        name: payload?.name ?? id,
+        version,
+        isDeleted,
+        copies: countUpToDateReplicas(divergence, id),
+        isOverwritten,
+      },
     ];
   });
 }

@@ -20,8 +20,8 @@ import type { Effect } from "../../protocol/replication/step.ts";
 import { localClock } from "../../replica/state.ts";
 import { modelOf } from "../../vector/embeddingModels.ts";
 
-function versionsOf(held: readonly StoredVersion[] | undefined): readonly Version[] {
-  return (held ?? []).map(({ version }) => version);
+function versionsOf(storedVersions: readonly StoredVersion[] | undefined): readonly Version[] {
+  return (storedVersions ?? []).map(({ version }) => version);
 }
 
 function changesIn(effects: readonly Effect[], disk: LeaderlessDisk | undefined): readonly VersionChange[] {
@@ -42,16 +42,16 @@ function findLatestOwnWrite(
 ): StoredVersion | undefined {
   const countOf = ({ version: { stamp } }: StoredVersion) =>
     stamp?.coordinator === id && stamp.life === life ? stamp.count : -1;
-  const own = versions.filter((version) => countOf(version) > 0);
-  return own.sort((a, b) => countOf(b) - countOf(a))[0];
+  const countedVersions = versions.filter((version) => countOf(version) > 0);
+  return countedVersions.sort((a, b) => countOf(b) - countOf(a))[0];
 }
 
 function findStampedWrite(effects: readonly Effect[], replica: LeaderlessState, at: Micros): StampedWrite | undefined {
   for (const effect of effects) {
     if (effect.kind !== "send" || effect.message.kind !== "store" || effect.message.reason !== "write") continue;
-    const own = findLatestOwnWrite(replica, effect.message.versions);
-    if (own === undefined) continue;
-    const { id, requestId, version } = own;
+    const ownWrite = findLatestOwnWrite(replica, effect.message.versions);
+    if (ownWrite === undefined) continue;
+    const { id, requestId, version } = ownWrite;
     const clockAhead = micros(localClock(replica, at) - at);
     return { id, requestId, version, clockAhead };
   }
@@ -69,10 +69,10 @@ function modelsIn(
     if (effect.kind !== "send" || effect.message.kind !== "clientReply" || !isClient(effect.to)) continue;
     const { answer } = effect.message;
     if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") continue;
-    const asked = modelUsedBy(workload, effect.to);
-    let others = 0;
-    for (const { embedding } of store.items.values()) if (modelOf(embedding) !== asked) others += 1;
-    return { asked, others, items: store.items.size };
+    const queryModel = modelUsedBy(workload, effect.to);
+    let otherCount = 0;
+    for (const { embedding } of store.items.values()) if (modelOf(embedding) !== queryModel) otherCount += 1;
+    return { asked: queryModel, others: otherCount, items: store.items.size };
   }
   return undefined;
 }
@@ -86,12 +86,12 @@ export function leaderlessEffectsOf(
   workload: Workload,
 ): LeaderlessEffects | undefined {
   const changed = changesIn(effects, disk);
-  const took = findStampedWrite(effects, replica, at);
-  const answers = effects.some((effect) => effect.kind === "send" && effect.message.kind === "clientReply");
-  if (changed.length === 0 && took === undefined && !answers) return undefined;
+  const stampedWrite = findStampedWrite(effects, replica, at);
+  const hasReply = effects.some((effect) => effect.kind === "send" && effect.message.kind === "clientReply");
+  if (changed.length === 0 && stampedWrite === undefined && !hasReply) return undefined;
   const models = modelsIn(effects, replica, workload);
   const cluster = clusterOfSize(replica.config, readReplicas(replica.config).length);
-  return { cluster, changed, ...(took && { took }), ...(models && { models }) };
+  return { cluster, changed, ...(stampedWrite && { took: stampedWrite }), ...(models && { models }) };
 }
 
 /** Written versions in a message, without the initial data; undefined for other kinds of messages. */

@@ -12,7 +12,7 @@ export class LeaderlessMirror implements ReplicaMirror {
   readonly #incarnation: number;
   readonly #store: ItemStore;
   /** Versions on the disk at the last update, by item id. */
-  readonly #known = new Map<string, readonly StoredVersion[]>();
+  readonly #lastDiskVersions = new Map<string, readonly StoredVersion[]>();
   #rule: LeaderlessDisk["rule"] | undefined;
   readonly changes = new ChangeLog();
 
@@ -26,23 +26,23 @@ export class LeaderlessMirror implements ReplicaMirror {
   }
 
   deletionOf(id: string): Version | undefined {
-    const newest = this.#known.get(id)?.at(-1);
+    const newest = this.#lastDiskVersions.get(id)?.at(-1);
     return this.#store.items.has(id) ? undefined : newest?.version;
   }
 
   deletedIds(): Iterable<string> {
-    return this.#known.keys();
+    return this.#lastDiskVersions.keys();
   }
 
   follow({ incarnation, disk: { peerDisk }, status }: Member): boolean {
     if (incarnation !== this.#incarnation || peerDisk === undefined) return false;
     const isSameRule = peerDisk.rule === this.#rule;
     this.#rule = peerDisk.rule;
-    for (const [id, held] of peerDisk.versions) {
-      if (isSameRule && this.#known.get(id) === held) continue;
-      const before = this.#known.get(id) ?? [];
-      this.#known.set(id, held);
-      this.#showHeld(id, before, held, peerDisk.rule);
+    for (const [id, storedVersions] of peerDisk.versions) {
+      if (isSameRule && this.#lastDiskVersions.get(id) === storedVersions) continue;
+      const previousVersions = this.#lastDiskVersions.get(id) ?? [];
+      this.#lastDiskVersions.set(id, storedVersions);
+      this.#showHeld(id, previousVersions, storedVersions, peerDisk.rule);
     }
     const { low, high } = this.#store.digest;
     return low === status.digest.low && high === status.digest.high;
@@ -50,12 +50,12 @@ export class LeaderlessMirror implements ReplicaMirror {
 
   #showHeld(
     id: string,
-    before: readonly StoredVersion[],
-    held: readonly StoredVersion[],
+    previousVersions: readonly StoredVersion[],
+    storedVersions: readonly StoredVersion[],
     rule: LeaderlessDisk["rule"],
   ): void {
     const item = this.#store.items.get(id);
-    updateVisibleItems(this.#store, id, before, held, rule);
+    updateVisibleItems(this.#store, id, previousVersions, storedVersions, rule);
     this.changes.note(id, item, this.#store.items.get(id));
   }
 }

@@ -63,20 +63,20 @@ export function createLeaderlessSessions(): LeaderlessSessions {
 }
 
 /** The write that a read of an item has to show; undefined if no write of the item was acknowledged in this run. */
-export function neededWrite(standing: ItemTruth | undefined): RequiredWrite | undefined {
-  if (standing?.write === undefined) return undefined;
-  const { version, outdatedAt } = standing;
+export function neededWrite(latest: ItemTruth | undefined): RequiredWrite | undefined {
+  if (latest?.write === undefined) return undefined;
+  const { version, outdatedAt } = latest;
   return { version, outdatedAt };
 }
 
 /** Keeps the write that began last, since acknowledgements can arrive in any order. Without start times, stamps decide. */
 export function keepLatestWrite(writes: Map<string, RequiredWrite>, key: string, write: RequiredWrite): void {
-  const kept = writes.get(key) ?? write;
-  const order =
-    write.outdatedAt === undefined || kept.outdatedAt === undefined
-      ? compareVersions(write.version, kept.version)
-      : write.outdatedAt - kept.outdatedAt;
-  if (order >= 0) writes.set(key, write);
+  const recorded = writes.get(key) ?? write;
+  const comparison =
+    write.outdatedAt === undefined || recorded.outdatedAt === undefined
+      ? compareVersions(write.version, recorded.version)
+      : write.outdatedAt - recorded.outdatedAt;
+  if (comparison >= 0) writes.set(key, write);
 }
 
 /** Remembers a client's own acknowledged write of the item `id`, which its later reads have to show. */
@@ -84,19 +84,21 @@ export function recordSessionWrite(
   { own }: LeaderlessSessions,
   client: ClientId,
   id: string,
-  needed: RequiredWrite,
+  requiredWrite: RequiredWrite,
 ): void {
-  keepLatestWrite(own, sessionKey(client, id), needed);
+  keepLatestWrite(own, sessionKey(client, id), requiredWrite);
 }
 
-/** Remembers that a client has begun to read an item. `known` tells which writes of it were acknowledged by then. */
+/**
+ * Remembers that a client has begun to read an item. `readState` tells which writes of it were acknowledged by then.
+ */
 export function recordSessionRead(
   { own, seen, open }: LeaderlessSessions,
-  known: Pick<OpenRead, "acknowledged" | "openDelete">,
+  readState: Pick<OpenRead, "acknowledged" | "openDelete">,
   { at, client, requestId, id }: LeaderlessQuestion,
 ): void {
   const key = sessionKey(client, id);
-  open.set(requestId, { at, id, ...known, own: own.get(key), seen: seen.get(key) });
+  open.set(requestId, { at, id, ...readState, own: own.get(key), seen: seen.get(key) });
 }
 
 /** The guarantees that an answer to a read has broken. The answer shows the newest version that R replicas have. */
@@ -105,45 +107,48 @@ export function checkSessionAnswer(
   state: GroundTruth,
   client: ClientId,
   requestId: RequestId,
-  { version: shown, isThere }: AnsweredVersion,
+  { version: returnedVersion, isThere }: AnsweredVersion,
 ): readonly (LeaderlessViolation & SessionViolation)[] {
-  const asked = open.get(requestId);
+  const openRead = open.get(requestId);
   open.delete(requestId);
-  if (asked === undefined) return [];
-  const { at: askedAt, id, acknowledged, own, seen: before } = asked;
+  if (openRead === undefined) return [];
+  const { at: askedAt, id, acknowledged, own, seen: lastSeen } = openRead;
   const deletedAt = state.peers && openDeleteSince(state.peers, id);
   // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
   const isDeleted = (version: Version): boolean =>
     !isThere &&
-    shown.stamp === undefined &&
-    (explainsAbsence(asked.openDelete, version) ||
+    returnedVersion.stamp === undefined &&
+    (explainsAbsence(openRead.openDelete, version) ||
       explainsAbsence(state.peers && newestOpenDelete(state.peers, id), version));
   const key = sessionKey(client, id);
   const newest = seen.get(key);
-  if (newest === undefined || !isBefore(state, id, shown, newest)) seen.set(key, shown);
-  const breaks: (LeaderlessViolation & SessionViolation)[] = [];
-  const judge = (
+  if (newest === undefined || !isBefore(state, id, returnedVersion, newest)) seen.set(key, returnedVersion);
+  const violations: (LeaderlessViolation & SessionViolation)[] = [];
+  const checkGuarantee = (
     name: SessionViolation["name"],
-    { version: missed, outdatedAt: writtenAt }: RequiredWrite,
-    what: string,
+    { version: missedVersion, outdatedAt: writtenAt }: RequiredWrite,
+    description: string,
   ) => {
-    if (isDeleted(missed)) return;
-    const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(shown)}, ${what} ${describeVersion(missed)}.`;
-    breaks.push({ name, askedAt, missed, message, writtenAt, deletedAt });
+    if (isDeleted(missedVersion)) return;
+    const message = `${nameOf(client)} read ${quoteIfAmbiguous(id)} as of ${describeVersion(returnedVersion)}, ${description} ${describeVersion(missedVersion)}.`;
+    violations.push({ name, askedAt, missed: missedVersion, message, writtenAt, deletedAt });
   };
-  const lacks = (needed: RequiredWrite | undefined): needed is RequiredWrite => {
-    return needed !== undefined && compareToTruth(state, id, shown, needed) < 0;
+  const misses = (requiredWrite: RequiredWrite | undefined): requiredWrite is RequiredWrite => {
+    return requiredWrite !== undefined && compareToTruth(state, id, returnedVersion, requiredWrite) < 0;
   };
-  if (lacks(acknowledged)) judge("FreshReads", acknowledged, "although the cluster had acknowledged");
-  if (lacks(own)) judge("ReadYourWrites", own, "although it had itself made");
-  if (before !== undefined && isBefore(state, id, shown, before)) {
-    judge("MonotonicReads", { version: before }, "although it had already read the item as of");
+  if (misses(acknowledged)) checkGuarantee("FreshReads", acknowledged, "although the cluster had acknowledged");
+  if (misses(own)) checkGuarantee("ReadYourWrites", own, "although it had itself made");
+  if (lastSeen !== undefined && isBefore(state, id, returnedVersion, lastSeen)) {
+    checkGuarantee("MonotonicReads", { version: lastSeen }, "although it had already read the item as of");
   }
-  return breaks;
+  return violations;
 }
 
-/** True if `shown` goes back in time: it has an earlier stamp than `seen`, and did not begin after `seen` had ended. */
-function isBefore({ peers }: GroundTruth, id: string, shown: Version, seen: Version): boolean {
-  if (compareVersions(shown, seen) >= 0) return false;
-  return peers === undefined || !followsEndOf(peers, id, shown, seen);
+/**
+ * True if `returnedVersion` goes back in time: it has an earlier stamp than `seenVersion`, and did not begin after
+ * `seenVersion` had ended.
+ */
+function isBefore({ peers }: GroundTruth, id: string, returnedVersion: Version, seenVersion: Version): boolean {
+  if (compareVersions(returnedVersion, seenVersion) >= 0) return false;
+  return peers === undefined || !followsEndOf(peers, id, returnedVersion, seenVersion);
 }

@@ -68,12 +68,12 @@ export function recordStoredWrite(
   const beganAt = began.get(requestId);
   // A write without a known start has been followed by another one, and does not matter any more.
   if (beganAt === undefined) return;
-  const known = writes.get(id) ?? [];
-  if (known.some((write) => compareVersions(write.version, version) === 0)) return;
-  known.push({ version, item, beganAt, endedAt: NEVER, acknowledged: undefined, isForgotten: false });
-  known.sort((a, b) => compareVersions(a.version, b.version));
-  if (known.length > MAX_WRITES_PER_ITEM) known.shift();
-  writes.set(id, known);
+  const itemWrites = writes.get(id) ?? [];
+  if (itemWrites.some((write) => compareVersions(write.version, version) === 0)) return;
+  itemWrites.push({ version, item, beganAt, endedAt: NEVER, acknowledged: undefined, isForgotten: false });
+  itemWrites.sort((a, b) => compareVersions(a.version, b.version));
+  if (itemWrites.length > MAX_WRITES_PER_ITEM) itemWrites.shift();
+  writes.set(id, itemWrites);
 }
 
 /** Records that the tombstone of the item `id` has expired on a disk. */
@@ -81,16 +81,16 @@ export function recordTombstoneExpiry({ writes }: LeaderlessTruth, id: string): 
   for (const write of writes.get(id) ?? []) write.isForgotten ||= write.item === undefined;
 }
 
-/** Updates the hints that `keeper` keeps for others. Returns the ids of the items whose hints it has removed. */
+/** Updates the hints that `hintHolder` keeps for others. Returns the ids of the items whose hints it has removed. */
 export function recordHints(
   { kept }: LeaderlessTruth,
-  keeper: ReplicaId,
+  hintHolder: ReplicaId,
   { added, gone }: Pick<Extract<LeaderlessDiskChange, { kind: "letters" }>, "added" | "gone">,
 ): readonly string[] {
-  for (const { number, stored } of added) kept.set(`${keeper} ${number}`, stored.id);
+  for (const { number, stored } of added) kept.set(`${hintHolder} ${number}`, stored.id);
   const ids = new Set<string>();
   for (const number of gone) {
-    const key = `${keeper} ${number}`;
+    const key = `${hintHolder} ${number}`;
     const id = kept.get(key);
     if (id !== undefined) ids.add(id);
     kept.delete(key);
@@ -109,10 +109,10 @@ export function hasNewer({ writes }: LeaderlessTruth, id: string, version: Versi
   return (writes.get(id) ?? []).some((write) => compareVersions(write.version, version) > 0);
 }
 
-/** True if the write `version` of an item began after the write `before` had ended. */
-export function followsEndOf(truth: LeaderlessTruth, id: string, version: Version, before: Version): boolean {
-  const write = truth.writes.get(id)?.find((known) => compareVersions(known.version, version) === 0);
-  return write !== undefined && write.beganAt > endOfWrite(truth, id, before);
+/** True if the write `version` of an item began after the write `earlierVersion` had ended. */
+export function followsEndOf(truth: LeaderlessTruth, id: string, version: Version, earlierVersion: Version): boolean {
+  const write = truth.writes.get(id)?.find((tracked) => compareVersions(tracked.version, version) === 0);
+  return write !== undefined && write.beganAt > endOfWrite(truth, id, earlierVersion);
 }
 
 /** Start of a delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
@@ -152,26 +152,31 @@ export function writtenItem(operation: WriteOperation, version: Version): Item |
 export function recordWriteEnd(truth: LeaderlessTruth, write: AcknowledgedWrite): CurrentWrite {
   const { version, acknowledgedAt, operation } = write;
   const { id } = operation;
-  const known = truth.writes.get(id) ?? [];
-  const isOwn = (followed: TrackedWrite) => compareVersions(followed.version, version) === 0;
+  const itemWrites = truth.writes.get(id) ?? [];
+  const isOwn = (tracked: TrackedWrite) => compareVersions(tracked.version, version) === 0;
   // Perhaps no disk has kept the write, because an older one with a later stamp was there already.
-  if (!known.some(isOwn))
+  if (!itemWrites.some(isOwn))
     recordStoredWrite(truth, { id, version, item: writtenItem(operation, version), requestId: write.requestId });
-  const own = truth.writes.get(id)?.find(isOwn);
-  if (own === undefined) return { write, item: writtenItem(operation, version), beganAt: acknowledgedAt };
-  own.endedAt = acknowledgedAt;
-  own.acknowledged = write;
+  const trackedWrite = truth.writes.get(id)?.find(isOwn);
+  if (trackedWrite === undefined) return { write, item: writtenItem(operation, version), beganAt: acknowledgedAt };
+  trackedWrite.endedAt = acknowledgedAt;
+  trackedWrite.acknowledged = write;
   const writes = truth.writes.get(id) ?? [];
-  const left = writes.filter(({ endedAt }) => endedAt >= own.beganAt);
-  const followed = writes.filter(({ endedAt }) => endedAt < own.beganAt);
-  for (const { acknowledged } of followed) if (acknowledged !== undefined) truth.began.delete(acknowledged.requestId);
-  if (followed.length > 0) rememberEnded(truth, id, followed);
-  truth.writes.set(id, left);
-  return pickCurrentWrite(left, own);
+  const remainingWrites = writes.filter(({ endedAt }) => endedAt >= trackedWrite.beganAt);
+  const supersededWrites = writes.filter(({ endedAt }) => endedAt < trackedWrite.beganAt);
+  for (const { acknowledged } of supersededWrites)
+    if (acknowledged !== undefined) truth.began.delete(acknowledged.requestId);
+  if (supersededWrites.length > 0) rememberEnded(truth, id, supersededWrites);
+  truth.writes.set(id, remainingWrites);
+  return pickCurrentWrite(remainingWrites, trackedWrite);
 }
 
-function rememberEnded({ ended, endedLongAgo }: LeaderlessTruth, id: string, followed: readonly TrackedWrite[]): void {
-  const added = followed.map(
+function rememberEnded(
+  { ended, endedLongAgo }: LeaderlessTruth,
+  id: string,
+  supersededWrites: readonly TrackedWrite[],
+): void {
+  const added = supersededWrites.map(
     ({ version, beganAt, endedAt, acknowledged }): SupersededWrite => ({
       version,
       beganAt,
@@ -181,37 +186,38 @@ function rememberEnded({ ended, endedLongAgo }: LeaderlessTruth, id: string, fol
       mode: "leaderless",
     }),
   );
-  const all = [...(ended.get(id) ?? []), ...added];
-  const dropped = all.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
+  const merged = [...(ended.get(id) ?? []), ...added];
+  const dropped = merged.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
   if (dropped.length > 0) endedLongAgo.set(id, tallyWrites(dropped, endedLongAgo.get(id)));
-  ended.set(id, all.slice(-MAX_WRITES_PER_ITEM));
+  ended.set(id, merged.slice(-MAX_WRITES_PER_ITEM));
 }
 
 /** The state after overlapping writes: the highest acknowledged version, with the latest start time among them. */
-function pickCurrentWrite(writes: readonly TrackedWrite[], own: TrackedWrite): CurrentWrite {
-  let [best, { beganAt }] = [own, own];
+function pickCurrentWrite(writes: readonly TrackedWrite[], trackedWrite: TrackedWrite): CurrentWrite {
+  let [newestWrite, { beganAt }] = [trackedWrite, trackedWrite];
   for (const write of writes) {
     if (write.acknowledged === undefined) continue;
-    best = write;
+    newestWrite = write;
     beganAt = later(beganAt, write.beganAt);
   }
-  if (best.acknowledged === undefined) throw new Error("a true write is acknowledged");
-  return { write: best.acknowledged, item: best.item, beganAt };
+  if (newestWrite.acknowledged === undefined) throw new Error("a true write is acknowledged");
+  return { write: newestWrite.acknowledged, item: newestWrite.item, beganAt };
 }
 
 /** Versions of an item on any disk, hints included. */
 function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string): readonly Version[] {
   return members.flatMap(({ disk: { peerDisk } }) => {
     if (peerDisk === undefined) return [];
-    const kept = peerDisk.hints.filter(({ stored }) => stored.id === id).map(({ stored }) => stored.version);
-    return [...(peerDisk.versions.get(id) ?? []).map(({ version }) => version), ...kept];
+    const hintedVersions = peerDisk.hints.filter(({ stored }) => stored.id === id).map(({ stored }) => stored.version);
+    return [...(peerDisk.versions.get(id) ?? []).map(({ version }) => version), ...hintedVersions];
   });
 }
 
 /** The write that replaced the lost `version` of an item: the newest on any disk, if its stamp is later. */
 export function winnerOver(cluster: Pick<ClusterView, "members">, id: string, version: Version): Version | undefined {
   let winner: Version | undefined;
-  for (const held of versionsOnAnyDisk(cluster, id)) if (compareVersions(held, winner ?? version) > 0) winner = held;
+  for (const stored of versionsOnAnyDisk(cluster, id))
+    if (compareVersions(stored, winner ?? version) > 0) winner = stored;
   return winner;
 }
 
@@ -233,8 +239,8 @@ function isExpiredDelete({ members }: Pick<ClusterView, "members">, id: string, 
   return members.every(({ alive, disk: { peerDisk, snapshot } }) => {
     // Items of a stopped replica do not count until that replica shows them again.
     if (!alive) return true;
-    const held = peerDisk?.versions.get(id);
-    return held === undefined ? !isInitialItem(snapshot, id) : held.length === 0;
+    const storedVersions = peerDisk?.versions.get(id);
+    return storedVersions === undefined ? !isInitialItem(snapshot, id) : storedVersions.length === 0;
   });
 }
 
@@ -244,20 +250,20 @@ export function writesAbsentFrom(
   members: ClusterView["members"],
   id: string,
 ): readonly AcknowledgedWrite[] {
-  const known = truth.writes.get(id) ?? [];
-  const open = known.filter(({ acknowledged }) => acknowledged?.lost === false);
-  if (open.length === 0) return [];
-  const held = versionsOnAnyDisk({ members }, id);
+  const itemWrites = truth.writes.get(id) ?? [];
+  const unlostWrites = itemWrites.filter(({ acknowledged }) => acknowledged?.lost === false);
+  if (unlostWrites.length === 0) return [];
+  const diskVersions = versionsOnAnyDisk({ members }, id);
   // Older writes that overlapped a forgotten delete have gone with it.
-  const expired = known.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
+  const expiredDelete = itemWrites.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
   // A write on a disk covers all writes that began before it ended, even if it has been superseded itself.
-  const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
-  const isDeletedBy = (version: Version) => (other: TrackedWrite) =>
-    other.isForgotten && compareVersions(other.version, version) > 0;
+  const standsUntil = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
+  const isDeletedBy = (version: Version) => (write: TrackedWrite) =>
+    write.isForgotten && compareVersions(write.version, version) > 0;
   // A write that overlapped a newer delete is not lost, even if the tombstone has expired on only some disks.
   // Resurrections are detected separately.
-  return open.flatMap(({ acknowledged, version, beganAt }) =>
-    standsUntil >= beganAt || explainsAbsence(expired, version) || known.some(isDeletedBy(version))
+  return unlostWrites.flatMap(({ acknowledged, version, beganAt }) =>
+    standsUntil >= beganAt || explainsAbsence(expiredDelete, version) || itemWrites.some(isDeletedBy(version))
       ? []
       : (acknowledged ?? []),
   );
@@ -269,9 +275,9 @@ export function markLostWrites(
   { members }: Pick<ClusterView, "members">,
   id: string,
 ): readonly AcknowledgedWrite[] {
-  const lost = writesAbsentFrom(truth, members, id);
-  for (const write of lost) write.lost = true;
-  return lost;
+  const lostWrites = writesAbsentFrom(truth, members, id);
+  for (const write of lostWrites) write.lost = true;
+  return lostWrites;
 }
 
 /**
@@ -283,29 +289,29 @@ export function markLostPredecessors(
   cluster: Pick<ClusterView, "members">,
   id: string,
 ): WriteTally {
-  const held = versionsOnAnyDisk(cluster, id);
-  const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
-  const lost = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
-  for (const write of lost) write.isLost = true;
-  if (held.length > 0) return tallyWrites(lost);
-  const older = truth.endedLongAgo.get(id);
+  const diskVersions = versionsOnAnyDisk(cluster, id);
+  const standsUntil = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
+  const lostWrites = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
+  for (const write of lostWrites) write.isLost = true;
+  if (diskVersions.length > 0) return tallyWrites(lostWrites);
+  const olderTally = truth.endedLongAgo.get(id);
   truth.endedLongAgo.delete(id);
-  return tallyWrites(lost, older);
+  return tallyWrites(lostWrites, olderTally);
 }
 
 /** True if a disk that has an acknowledged delete still shows an older version, which the delete had not read. */
 export function isResurrected(
   { members, config }: Pick<ClusterView, "members" | "config">,
   { operation: { id }, version }: AcknowledgedWrite,
-  isOlder: (shown: Version) => boolean,
+  isOlder: (returnedVersion: Version) => boolean,
 ): boolean {
   const { conflictRule } = leaderlessConfigOf(config.cluster);
   // Under this rule a disk keeps only the last of several writes, so a delete that another write replaces is lost.
   if (conflictRule === "lastWrite") return false;
   return members.some(({ disk: { peerDisk } }) => {
-    const held = peerDisk?.versions.get(id) ?? [];
-    if (!held.some((there) => compareVersions(there.version, version) === 0)) return false;
-    return visibleItems(held, conflictRule).some((item) => isOlder(item.version));
+    const storedVersions = peerDisk?.versions.get(id) ?? [];
+    if (!storedVersions.some((stored) => compareVersions(stored.version, version) === 0)) return false;
+    return visibleItems(storedVersions, conflictRule).some((item) => isOlder(item.version));
   });
 }
 

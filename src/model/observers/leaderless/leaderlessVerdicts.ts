@@ -87,14 +87,14 @@ export function createLeaderlessChecks(cluster: ClusterConfig): LeaderlessChecks
 }
 
 /** Updates `leastCopies` after the quorums may have changed. */
-export function recordQuorums(judging: LeaderlessChecks, cluster: ClusterConfig): void {
+export function recordQuorums(checks: LeaderlessChecks, cluster: ClusterConfig): void {
   const isRegional = usesRegionalQuorums(cluster);
-  if (isRegional && judging.regions.length === 0) judging.regions = createRegionSessions(cluster);
+  if (isRegional && checks.regions.length === 0) checks.regions = createRegionSessions(cluster);
   // A write under a global quorum may be on no replica of a given region.
-  const copies = isRegional && !judging.isRegional ? 0 : countGuaranteedCopies(cluster);
-  judging.leastCopies = Math.min(judging.leastCopies, copies);
-  judging.isRegional = isRegional;
-  judging.hasBlindWrites ||= writesBlindly(cluster);
+  const guaranteedCopies = isRegional && !checks.isRegional ? 0 : countGuaranteedCopies(cluster);
+  checks.leastCopies = Math.min(checks.leastCopies, guaranteedCopies);
+  checks.isRegional = isRegional;
+  checks.hasBlindWrites ||= writesBlindly(cluster);
 }
 
 function writesBlindly(cluster: ClusterConfig): boolean {
@@ -102,11 +102,11 @@ function writesBlindly(cluster: ClusterConfig): boolean {
 }
 
 /** Notes that all replicas have everything, so that earlier settings matter no more. Returns true if any did. */
-export function recordSettled(judging: LeaderlessChecks, cluster: ClusterConfig): boolean {
-  const { leastCopies, hasBlindWrites } = judging;
-  judging.leastCopies = countGuaranteedCopies(cluster);
-  judging.hasBlindWrites = writesBlindly(cluster);
-  return leastCopies !== judging.leastCopies || hasBlindWrites !== judging.hasBlindWrites;
+export function recordSettled(checks: LeaderlessChecks, cluster: ClusterConfig): boolean {
+  const { leastCopies, hasBlindWrites } = checks;
+  checks.leastCopies = countGuaranteedCopies(cluster);
+  checks.hasBlindWrites = writesBlindly(cluster);
+  return leastCopies !== checks.leastCopies || hasBlindWrites !== checks.hasBlindWrites;
 }
 
 /** The reason why a tombstone may coexist with the versions that it replaced; empty if that cannot happen. */
@@ -126,38 +126,40 @@ const UNRELIABLE_LOSS_RATE = 0.5;
 
 /** True if messages from one replica to another cannot be relied on. */
 function isUnreliableLink({ network, config }: ClusterView, from: ReplicaId, to: ReplicaId): boolean {
-  const isCut = network.links.get(linkKey(from, to))?.cut === true;
-  return isCut || qualityOf(config.network, from, to).loss >= UNRELIABLE_LOSS_RATE;
+  const isDisconnected = network.links.get(linkKey(from, to))?.cut === true;
+  return isDisconnected || qualityOf(config.network, from, to).loss >= UNRELIABLE_LOSS_RATE;
 }
 
 /** Number of other replicas from which a replica is isolated; all of them if the replica takes in nothing at all. */
 function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: Member): number {
-  const others = cluster.members.filter((other) => other.id !== id);
-  if (!alive || conditions.paused || conditions.refusesWrites) return others.length;
-  return others.filter((other) => isUnreliableLink(cluster, id, other.id) || isUnreliableLink(cluster, other.id, id))
-    .length;
+  const otherMembers = cluster.members.filter((otherMember) => otherMember.id !== id);
+  if (!alive || conditions.paused || conditions.refusesWrites) return otherMembers.length;
+  return otherMembers.filter(
+    (member) => isUnreliableLink(cluster, id, member.id) || isUnreliableLink(cluster, member.id, id),
+  ).length;
 }
 
 /** Why deleted items may return: a replica was away for longer than tombstones last. Otherwise empty. */
 export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: ClusterView, at: Micros): string {
   const grace = leaderlessConfigOf(cluster.config.cluster).tombstoneGrace;
-  let [furthest, away]: [ReplicaId | undefined, number] = [undefined, 0];
+  let [furthest, longestAbsence]: [ReplicaId | undefined, number] = [undefined, 0];
   for (const member of cluster.members) {
     const { id } = member;
     const count = countUnreachablePeers(cluster, member);
     if (count === 0) awaySince.delete(id);
     else if (!awaySince.has(id)) awaySince.set(id, at);
-    const since = awaySince.get(id);
-    if (since === undefined || at < since + grace - convergenceBound(cluster) || count <= away) continue;
-    [furthest, away] = [id, count];
+    const absentSince = awaySince.get(id);
+    if (absentSince === undefined || at < absentSince + grace - convergenceBound(cluster) || count <= longestAbsence)
+      continue;
+    [furthest, longestAbsence] = [id, count];
   }
   return furthest === undefined ? "" : `${nameOf(furthest)} was away for longer than tombstones are kept`;
 }
 
 /** Remembers the highest stamp among the versions that a disk holds. */
-export function recordStamps(judging: LeaderlessChecks, held: readonly StoredVersion[]): void {
-  for (const { version } of held) {
-    if (version.stamp !== undefined) judging.highestStamp = later(judging.highestStamp, version.stamp.at);
+export function recordStamps(checks: LeaderlessChecks, storedVersions: readonly StoredVersion[]): void {
+  for (const { version } of storedVersions) {
+    if (version.stamp !== undefined) checks.highestStamp = later(checks.highestStamp, version.stamp.at);
   }
 }
 
@@ -166,56 +168,56 @@ export function recordStamps(judging: LeaderlessChecks, held: readonly StoredVer
  * replica while a clock is wrong. A busy replica sends later, so everything that its clock shows meanwhile counts.
  */
 export function recordGivenStamps(
-  judging: LeaderlessChecks,
+  checks: LeaderlessChecks,
   { conditions }: Member,
   at: Micros,
   effects: readonly Effect[],
   isBusy: boolean,
 ): void {
   for (const effect of effects) {
-    if (effect.kind === "send" && effect.message.kind === "store") recordStamps(judging, effect.message.versions);
+    if (effect.kind === "send" && effect.message.kind === "store") recordStamps(checks, effect.message.versions);
   }
-  if (isBusy) judging.highestStamp = later(judging.highestStamp, localClock({ conditions }, at));
+  if (isBusy) checks.highestStamp = later(checks.highestStamp, localClock({ conditions }, at));
 }
 
 function hasWrongClock({ conditions }: Member): boolean {
   return conditions.clockOffset !== 0 || conditions.clockDrift !== 0;
 }
 
-/** Reason why stamps may be wrong now; empty if they are right. `before` is the reason at the last check. */
+/** Reason why stamps may be wrong now; empty if they are right. `previousReason` is the reason at the last check. */
 export function explainClockSkew(
   { highestStamp }: LeaderlessChecks,
   { members, now }: ClusterView,
-  before: string,
+  previousReason: string,
 ): string {
   const first = members.find(hasWrongClock);
   if (first !== undefined) return `${nameOf(first.id)}'s clock is wrong`;
-  return before !== "" && highestStamp > now ? "timestamps from a wrong clock are still in the future" : "";
+  return previousReason !== "" && highestStamp > now ? "timestamps from a wrong clock are still in the future" : "";
 }
 
 /** Remembers that a client has begun to read an item. */
 export function recordLeaderlessRead(
-  judging: LeaderlessChecks,
+  checks: LeaderlessChecks,
   { truth, peers }: GroundTruth,
-  asked: LeaderlessQuestion,
+  question: LeaderlessQuestion,
 ): void {
-  const openDelete = peers && newestOpenDelete(peers, asked.id);
-  recordSessionRead(judging.sessions, { acknowledged: neededWrite(truth.get(asked.id)), openDelete }, asked);
-  for (const { taken, sessions } of judging.regions) {
-    recordSessionRead(sessions, { acknowledged: taken.get(asked.id), openDelete }, asked);
+  const openDelete = peers && newestOpenDelete(peers, question.id);
+  recordSessionRead(checks.sessions, { acknowledged: neededWrite(truth.get(question.id)), openDelete }, question);
+  for (const { taken, sessions } of checks.regions) {
+    recordSessionRead(sessions, { acknowledged: taken.get(question.id), openDelete }, question);
   }
 }
 
 /** Notes an acknowledged write of a client. */
 export function recordLeaderlessWrite(
-  judging: LeaderlessChecks,
+  checks: LeaderlessChecks,
   { peers }: GroundTruth,
   client: ClientId,
   { requestId, operation: { id }, version }: Pick<AcknowledgedWrite, "requestId" | "operation" | "version">,
 ): void {
-  const needed = { version, outdatedAt: peers?.began.get(requestId) };
-  recordSessionWrite(judging.sessions, client, id, needed);
-  recordRegionWrite(judging.regions, client, id, needed);
+  const requiredWrite = { version, outdatedAt: peers?.began.get(requestId) };
+  recordSessionWrite(checks.sessions, client, id, requiredWrite);
+  recordRegionWrite(checks.regions, client, id, requiredWrite);
 }
 
 /** Forgets a read that its client gave up. */
@@ -232,17 +234,17 @@ export function checkLeaderlessAnswer(
 ): readonly LeaderlessViolation[] {
   if (answer.kind !== "answered" || answer.answer.kind !== "item") return [];
   const { item } = answer.answer;
-  const shown: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
+  const answered: AnsweredVersion = { version: item?.version ?? answer.appliedTo, isThere: item !== undefined };
   return [
-    ...checkSessionAnswer(sessions, truth, client, requestId, shown),
-    ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, shown),
+    ...checkSessionAnswer(sessions, truth, client, requestId, answered),
+    ...checkRegionAnswer(regions, truth, client, requestId, answer.answeredBy, answered),
   ];
 }
 
 /** Restarts the convergence deadline after a command or a write at `at`. */
-export function endCalmPeriod(judging: LeaderlessChecks, at: Micros): void {
-  judging.calmSince = later(judging.calmSince, at);
-  judging.isTold = false;
+export function endCalmPeriod(checks: LeaderlessChecks, at: Micros): void {
+  checks.calmSince = later(checks.calmSince, at);
+  checks.isTold = false;
 }
 
 /** True if all replicas are up, have no fault, and are connected without loss. */
@@ -268,8 +270,8 @@ export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" |
 
 /** A clause that says how the replicas differ; undefined if they agree. */
 export function describeDivergence({ missing }: DivergenceState, { members }: ClusterView): string | undefined {
-  const lacking = members.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
-  if (lacking.length > 0) return `Writes are still missing from ${lacking.join(" and ")}`;
+  const laggingNames = members.filter(({ id }) => (missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => nameOf(id));
+  if (laggingNames.length > 0) return `Writes are still missing from ${laggingNames.join(" and ")}`;
   // Replicas that all have an item's newest version can still differ in its concurrent versions, or by corruption.
   const digests = new Set(members.filter(({ alive }) => alive).map(({ status }) => hashText(status.digest)));
   return digests.size > 1 ? "The replicas still hold different data" : undefined;
@@ -280,19 +282,19 @@ export function describeDivergence({ missing }: DivergenceState, { members }: Cl
  * every virtual second. If anti-entropy has missed that deadline, it returns a message, once for each calm period.
  */
 export function checkConvergence(
-  judging: LeaderlessChecks,
-  peers: DivergenceState,
+  checks: LeaderlessChecks,
+  divergence: DivergenceState,
   cluster: ClusterView,
   at: Micros,
 ): string | undefined {
-  if (!isFaultFree(cluster) || mayMisjudgeAges(judging, cluster, at)) endCalmPeriod(judging, at);
-  const difference = describeDivergence(peers, cluster);
-  if (difference === undefined) judging.unrepaired = undefined;
-  if (difference === undefined || judging.isTold || at < after(judging.calmSince, convergenceBound(cluster)))
+  if (!isFaultFree(cluster) || mayMisjudgeAges(checks, cluster, at)) endCalmPeriod(checks, at);
+  const difference = describeDivergence(divergence, cluster);
+  if (difference === undefined) checks.unrepaired = undefined;
+  if (difference === undefined || checks.isTold || at < after(checks.calmSince, convergenceBound(cluster)))
     return undefined;
-  judging.isTold = true;
+  checks.isTold = true;
   if (leaderlessConfigOf(cluster.config.cluster).antiEntropy)
     return `${difference}, although anti-entropy has had time to run.`;
-  judging.unrepaired ??= { at, message: `${difference} after a quiet period without anti-entropy.` };
+  checks.unrepaired ??= { at, message: `${difference} after a quiet period without anti-entropy.` };
   return undefined;
 }

@@ -13,11 +13,11 @@ function readItemSet(reply: Message): string | undefined {
 }
 
 /** Records a client's last answer to each query that it sent within the span. A query is a vector and its `k`. */
-function recordAnswers({ from, to }: GaugeSpan, asker: ClientId) {
+function recordAnswers({ from, to }: GaugeSpan, clientId: ClientId) {
   const openQueries = new Map<RequestId, string>();
   const answers = new Map<string, string>();
   const observe: NonNullable<Observer["client"]> = (client, { at, input, effects }) => {
-    if (client !== asker || at < from || at >= to) return;
+    if (client !== clientId || at < from || at >= to) return;
     for (const effect of effects) {
       if (effect.kind === "send") {
         const { message } = effect;
@@ -47,8 +47,10 @@ export function createDifferingAnswersGauge(span: GaugeSpan, clients: readonly [
     },
   };
   const read = (): number | null => {
-    const shared = [...first.answers].filter(([query]) => second.answers.has(query));
-    return shared.length === 0 ? null : shared.filter(([query, items]) => second.answers.get(query) !== items).length;
+    const sharedAnswers = [...first.answers].filter(([query]) => second.answers.has(query));
+    return sharedAnswers.length === 0
+      ? null
+      : sharedAnswers.filter(([query, items]) => second.answers.get(query) !== items).length;
   };
   return { observer, read };
 }

@@ -40,27 +40,27 @@ export interface GaugeRequest {
 
 type WriteAcknowledgedEvent = Extract<ClientEvent, { kind: "writeAcknowledged" }>;
 
-/** An observer that calls `tell` for every write acknowledged within the span. */
+/** An observer that calls `callback` for every write acknowledged within the span. */
 function onAcknowledged(
   { from, to }: GaugeSpan,
-  tell: (saved: WriteAcknowledgedEvent, client: ClientId, at: Micros) => void,
+  callback: (acknowledgement: WriteAcknowledgedEvent, client: ClientId, at: Micros) => void,
 ): Observer {
   return {
     fact: ({ at, ...event }: ClusterEvent) => {
       if (event.source !== "client" || event.fact.kind !== "writeAcknowledged" || at < from || at >= to) return;
-      tell(event.fact, event.clientId, at);
+      callback(event.fact, event.clientId, at);
     },
   };
 }
 
 /** Number of replicas that have the first write of the span on disk when its client hears that it is acknowledged. */
 function replicaCountGauge(state: ClusterState, span: GaugeSpan): ObservingGauge {
-  let held: number | null = null;
+  let value: number | null = null;
   const { lineage } = monitorOf(state).truth;
   const observer = onAcknowledged(span, ({ version, operation: { id } }) => {
-    held ??= state.members.filter(({ disk }) => hasWrite(lineage, disk, id, version)).length;
+    value ??= state.members.filter(({ disk }) => hasWrite(lineage, disk, id, version)).length;
   });
-  return { observer, read: () => held };
+  return { observer, read: () => value };
 }
 
 function writeLatencyGauge(span: GaugeSpan): ObservingGauge {
@@ -69,7 +69,7 @@ function writeLatencyGauge(span: GaugeSpan): ObservingGauge {
   return { observer, read: () => quantilesOf(times).p50 };
 }
 
-function saved(span: GaugeSpan, clients: readonly ClientId[] | undefined): ObservingGauge {
+function acknowledgedWritesGauge(span: GaugeSpan, clients: readonly ClientId[] | undefined): ObservingGauge {
   let count = 0;
   const observer = onAcknowledged(span, (_, client) => {
     if (clients === undefined || clients.includes(client)) count += 1;
@@ -79,10 +79,10 @@ function saved(span: GaugeSpan, clients: readonly ClientId[] | undefined): Obser
 
 function failedWritesGauge({ from, to }: GaugeSpan): ObservingGauge {
   let count = 0;
-  const fact = ({ at, fact: { kind } }: ClusterEvent) => {
+  const onEvent = ({ at, fact: { kind } }: ClusterEvent) => {
     if ((kind === "writeFailed" || kind === "writeUnknown") && at >= from && at < to) count += 1;
   };
-  return { observer: { fact }, read: () => count };
+  return { observer: { fact: onEvent }, read: () => count };
 }
 
 function servedClientsGauge(span: GaugeSpan): ObservingGauge {
@@ -92,11 +92,11 @@ function servedClientsGauge(span: GaugeSpan): ObservingGauge {
 }
 
 function downReplicasGauge(state: ClusterState, span: GaugeSpan): ObservingGauge {
-  let down: number | null = null;
+  let steppedDownAt: number | null = null;
   const observer = onAcknowledged(span, () => {
-    down = state.members.filter(({ alive }) => !alive).length;
+    steppedDownAt = state.members.filter(({ alive }) => !alive).length;
   });
-  return { observer, read: () => down };
+  return { observer, read: () => steppedDownAt };
 }
 
 /** Number of terms in which the writes of the span were written: each has a leader of its own. */
@@ -107,12 +107,12 @@ function leaders(span: GaugeSpan): ObservingGauge {
 }
 
 function elections({ from, to }: GaugeSpan): ObservingGauge {
-  let won = 0;
-  const fact = ({ at, fact: { kind } }: ClusterEvent) => {
+  let electionCount = 0;
+  const onEvent = ({ at, fact: { kind } }: ClusterEvent) => {
     // A leader with which the run begins has won no election.
-    if (kind === "becameLeader" && at > 0 && at >= from && at < to) won += 1;
+    if (kind === "becameLeader" && at > 0 && at >= from && at < to) electionCount += 1;
   };
-  return { observer: { fact }, read: () => won };
+  return { observer: { fact: onEvent }, read: () => electionCount };
 }
 
 /** Measures the gaps between acknowledged writes, including both ends of the span. `sum` reduces them to one number. */
@@ -127,21 +127,21 @@ function writeGapGauge(span: GaugeSpan, sum: (pauses: readonly Micros[]) => numb
 }
 
 /** Number of writes, acknowledged within the span, that are lost or about to be; with "kept", number of the others. */
-function lostWritesGauge(state: ClusterState, span: GaugeSpan, wanted: "lost" | "kept"): ObservingGauge {
-  const known = new Set<RequestId>();
-  const gone = new Set<RequestId>();
-  const { fact: heard } = onAcknowledged(span, ({ requestId }) => known.add(requestId));
+function lostWritesGauge(state: ClusterState, span: GaugeSpan, measure: "lost" | "kept"): ObservingGauge {
+  const acknowledgedIds = new Set<RequestId>();
+  const lostIds = new Set<RequestId>();
+  const { fact: onEvent } = onAcknowledged(span, ({ requestId }) => acknowledgedIds.add(requestId));
   const observer: Observer = {
     fact: (event) => {
-      heard?.(event);
-      if (event.fact.kind === "writeLost") gone.add(event.fact.requestId);
+      onEvent?.(event);
+      if (event.fact.kind === "writeLost") lostIds.add(event.fact.requestId);
     },
   };
   const read = () => {
-    const undone = new Set(gone);
+    const undone = new Set(lostIds);
     for (const { requestId } of doomedByReplica(state, monitorOf(state)).flat()) undone.add(requestId);
-    const lost = [...known].filter((requestId) => undone.has(requestId)).length;
-    return wanted === "lost" ? lost : known.size - lost;
+    const lostCount = [...acknowledgedIds].filter((requestId) => undone.has(requestId)).length;
+    return measure === "lost" ? lostCount : acknowledgedIds.size - lostCount;
   };
   return { observer, read };
 }
@@ -149,48 +149,52 @@ function lostWritesGauge(state: ClusterState, span: GaugeSpan, wanted: "lost" | 
 /** Seconds until the replica's last rebuild of its index ends; null if none ends, or another has started since. */
 function indexReadyGauge({ from, to }: GaugeSpan, replica: ReplicaId): ObservingGauge {
   let readyAfter: number | null = null;
-  const fact = (event: ClusterEvent) => {
+  const onEvent = (event: ClusterEvent) => {
     if (event.source !== "replica" || event.replicaId !== replica || event.at < from || event.at >= to) return;
     if (event.fact.kind === "indexRebuildStarted") readyAfter = null;
     else if (event.fact.kind === "indexRebuildEnded" && event.fact.isComplete)
       readyAfter = toSeconds(between(from, event.at));
   };
-  return { observer: { fact }, read: () => readyAfter };
+  return { observer: { fact: onEvent }, read: () => readyAfter };
 }
 
 /** Gauge of the highest value that the function `now` returns at any reading, the last one included. */
 function maximumGauge(now: () => number): ObservingGauge {
-  let most = 0;
-  const look = () => {
+  let peak = 0;
+  const sample = () => {
     const value = now();
-    most = Math.max(most, value);
+    peak = Math.max(peak, value);
     return value;
   };
-  return { observer: {}, now: look, read: () => Math.max(look(), most) };
+  return { observer: {}, now: sample, read: () => Math.max(sample(), peak) };
 }
 
 /** Returns a function that measures how far a replica is behind: in seconds for "lag", else in entries or items. */
-function createLagReader(state: ClusterState, replica: ReplicaId, of: "lag" | "queue" | "lacks"): () => number {
+function createLagReader(state: ClusterState, replica: ReplicaId, measure: "lag" | "queue" | "lacks"): () => number {
   return () => {
     const { lastLeader, peers } = monitorOf(state);
     const member = state.members[slotOf(replica)];
     if (member === undefined) return 0;
     const { lag, entries, queued } = measureLagAndQueue(peers, leadingMember(state, lastLeader), member, state);
-    if (of === "lag") return toSeconds(lag);
-    return of === "queue" ? queued : entries;
+    if (measure === "lag") return toSeconds(lag);
+    return measure === "queue" ? queued : entries;
   };
 }
 
 /** The gauge for a class exercise. Phones call this instead of `createGauge`, so they download no other gauge. */
-export function createExerciseGauge(state: ClusterState, of: ExerciseMeasure["of"], span: GaugeSpan): ObservingGauge {
-  switch (of) {
+export function createExerciseGauge(
+  state: ClusterState,
+  measure: ExerciseMeasure["of"],
+  span: GaugeSpan,
+): ObservingGauge {
+  switch (measure) {
     case "saved":
-      return saved(span, undefined);
+      return acknowledgedWritesGauge(span, undefined);
     case "refused":
       return failedWritesGauge(span);
     case "lost":
     case "kept":
-      return lostWritesGauge(state, span, of);
+      return lostWritesGauge(state, span, measure);
     case "elections":
       return elections(span);
   }
@@ -226,7 +230,7 @@ export function createGauge(
     case "leader":
       return { observer: {}, read: () => liveLeader(state)?.id ?? 0 };
     case "saved":
-      return saved(span, measure.clients);
+      return acknowledgedWritesGauge(span, measure.clients);
     case "refused":
       return failedWritesGauge(span);
     case "served":
@@ -267,9 +271,9 @@ export function createGauge(
       return { observer, read: () => toSeconds(timeWithOneInSync()) };
     }
     case "pause":
-      return writeGapGauge(span, (pauses) => pauses.reduce((longest, one) => Math.max(longest, toMillis(one)), 0));
+      return writeGapGauge(span, (pauses) => pauses.reduce((longest, pause) => Math.max(longest, toMillis(pause)), 0));
     case "pauses":
-      return writeGapGauge(span, (pauses) => pauses.filter((one) => one > measure.longerThan).length);
+      return writeGapGauge(span, (pauses) => pauses.filter((pause) => pause > measure.longerThan).length);
     case "unanswered":
     case "emptyAnswers":
     case "answers":
@@ -297,10 +301,10 @@ export function createGauge(
   }
 }
 
-/** Begins the measurements `wanted` in a run that has not reached their spans. They replace the run's observer. */
-export function startGauges(state: ClusterState, wanted: readonly GaugeRequest[]): readonly Gauge[] {
-  const judge = wanted.some(({ measure }) => measure.of === "wrongAnswers") ? createAnswerJudge(state) : undefined;
-  const gauges = wanted.map((one) => createGauge(state, one, judge));
+/** Begins the measurements `requests` in a run that has not reached their spans. They replace the run's observer. */
+export function startGauges(state: ClusterState, requests: readonly GaugeRequest[]): readonly Gauge[] {
+  const judge = requests.some(({ measure }) => measure.of === "wrongAnswers") ? createAnswerJudge(state) : undefined;
+  const gauges = requests.map((request) => createGauge(state, request, judge));
   state.observer = combineObservers(
     [...(judge === undefined ? [] : [judge]), ...gauges].map(({ observer }) => observer),
   );

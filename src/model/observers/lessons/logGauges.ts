@@ -22,13 +22,17 @@ function countRejections({ from, to }: GaugeSpan, replica: ReplicaId): Observing
   return { observer, read: () => positions.size };
 }
 
-function countDeletedEntries({ from, to }: GaugeSpan, replica: ReplicaId, of: "truncated" | "undone"): ObservingGauge {
+function countDeletedEntries(
+  { from, to }: GaugeSpan,
+  replica: ReplicaId,
+  measure: "truncated" | "undone",
+): ObservingGauge {
   let count = 0;
   const observer: Observer = {
     fact: (event) => {
       if (event.source !== "replica" || event.replicaId !== replica || event.at < from || event.at >= to) return;
       const { fact } = event;
-      if (fact.kind === "rolledBack") count += of === "undone" ? fact.undone : fact.to - fact.from + 1;
+      if (fact.kind === "rolledBack") count += measure === "undone" ? fact.undone : fact.to - fact.from + 1;
     },
   };
   return { observer, read: () => count };
@@ -37,22 +41,22 @@ function countDeletedEntries({ from, to }: GaugeSpan, replica: ReplicaId, of: "t
 function readIndex(
   state: ClusterState,
   replica: ReplicaId,
-  of: "nextIndex" | "commitIndex" | "lastIndex",
+  measure: "nextIndex" | "commitIndex" | "lastIndex",
 ): number | null {
-  if (of === "nextIndex")
+  if (measure === "nextIndex")
     return liveLeader(state)?.status.progress.find(({ replicaId }) => replicaId === replica)?.nextIndex ?? null;
   const member = state.members[slotOf(replica)];
   if (member === undefined) return null;
-  return of === "commitIndex" ? member.status.commitIndex : lastLogIndex(member.disk);
+  return measure === "commitIndex" ? member.status.commitIndex : lastLogIndex(member.disk);
 }
 
 export function createLogGauge(
   state: ClusterState,
   span: GaugeSpan,
-  of: LogMeasureName,
+  measure: LogMeasureName,
   replica: ReplicaId,
 ): ObservingGauge {
-  if (of === "rejections") return countRejections(span, replica);
-  if (of === "truncated" || of === "undone") return countDeletedEntries(span, replica, of);
-  return { observer: {}, read: () => readIndex(state, replica, of) };
+  if (measure === "rejections") return countRejections(span, replica);
+  if (measure === "truncated" || measure === "undone") return countDeletedEntries(span, replica, measure);
+  return { observer: {}, read: () => readIndex(state, replica, measure) };
 }

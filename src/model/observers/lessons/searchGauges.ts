@@ -18,45 +18,48 @@ export interface Judge {
 /** Makes a judge for the answers of a run, which tells whether the last one was wrong. */
 export function createAnswerJudge(state: ClusterState): Judge {
   const quality = new ReadQuality(state);
-  let [before, wrong] = [0, 0];
+  let [previousCount, wrongCount] = [0, 0];
   const observer: Observer = {
     client: (id, record, flight) => {
       quality.observer.client?.(id, record, flight);
-      [before, wrong] = [wrong, quality.wrong];
+      [previousCount, wrongCount] = [wrongCount, quality.wrong];
     },
   };
-  return { observer, isWrong: () => wrong > before };
+  return { observer, isWrong: () => wrongCount > previousCount };
 }
 
-/** An observer that calls `tell` with the time since each search's first attempt; with undefined if the search failed. */
+/**
+ * An observer that calls `callback` with the time since each search's first attempt; with undefined if the search
+ * failed.
+ */
 function whenSearchEnds(
   { from, to }: GaugeSpan,
-  asker: ClientId,
-  tell: (latency: Micros | undefined) => void,
+  clientId: ClientId,
+  callback: (latency: Micros | undefined) => void,
 ): Observer {
   return {
     request: ({ at, step, kind, client, startedAt }) => {
-      if (client !== asker || kind !== "searches" || at < from || at >= to) return;
-      if (step === "succeeded") tell(between(startedAt, at));
-      else if (step === "failed") tell(undefined);
+      if (client !== clientId || kind !== "searches" || at < from || at >= to) return;
+      if (step === "succeeded") callback(between(startedAt, at));
+      else if (step === "failed") callback(undefined);
     },
   };
 }
 
-/** Gauge of the number of a client's searches that ended in the `wanted` way. */
+/** Gauge of the number of a client's searches that ended as `measure` names. */
 export function countSearches(
   { from, to }: GaugeSpan,
-  wanted: "answers" | "wrongAnswers" | "emptyAnswers" | "unanswered",
-  asker: ClientId,
+  measure: "answers" | "wrongAnswers" | "emptyAnswers" | "unanswered",
+  client: ClientId,
   judge: Judge | undefined,
 ): ObservingGauge {
   const counts = { unanswered: 0, emptyAnswers: 0, answers: 0, wrongAnswers: 0 };
   const observer: Observer = {
-    ...whenSearchEnds({ from, to }, asker, (latency) => {
+    ...whenSearchEnds({ from, to }, client, (latency) => {
       if (latency === undefined) counts.unanswered += 1;
     }),
     client: (id, { at, effects }) => {
-      if (id !== asker || at < from || at >= to) return;
+      if (id !== client || at < from || at >= to) return;
       for (const effect of effects) {
         if (effect.kind !== "report") continue;
         const { event } = effect;
@@ -67,52 +70,52 @@ export function countSearches(
       }
     },
   };
-  return { observer, read: () => counts[wanted] };
+  return { observer, read: () => counts[measure] };
 }
 
-/** An observer that calls `tell` with the items that each search of a client found; with none if no answer came. */
+/** An observer that calls `callback` with the items that each search of a client found; with none if no answer came. */
 function whenAnswered(
   { from, to }: GaugeSpan,
-  asker: ClientId,
-  tell: (neighbours: readonly Neighbour[]) => void,
+  client: ClientId,
+  callback: (neighbours: readonly Neighbour[]) => void,
 ): Observer {
   return {
     client: (id, { at, input, effects }) => {
-      if (id !== asker || at < from || at >= to) return;
+      if (id !== client || at < from || at >= to) return;
       for (const effect of effects) {
         if (effect.kind !== "report") continue;
         const { event } = effect;
-        if (event.kind === "unanswered" && event.question === "search" && !effect.willRetry) tell([]);
+        if (event.kind === "unanswered" && event.question === "search" && !effect.willRetry) callback([]);
         if (event.kind !== "answered" || input.kind !== "message" || input.message.kind !== "clientReply") continue;
         const { answer } = input.message;
-        if (answer.kind === "answered" && answer.answer.kind === "neighbours") tell(answer.answer.neighbours);
+        if (answer.kind === "answered" && answer.answer.kind === "neighbours") callback(answer.answer.neighbours);
       }
     },
   };
 }
 
 /** Gauge of the number of items in the answer to a client's last search; 0 for an empty answer, and for none at all. */
-export function countFoundItems(span: GaugeSpan, asker: ClientId): ObservingGauge {
+export function countFoundItems(span: GaugeSpan, client: ClientId): ObservingGauge {
   let items: number | null = null;
-  const observer = whenAnswered(span, asker, ({ length }) => {
+  const observer = whenAnswered(span, client, ({ length }) => {
     items = length;
   });
   return { observer, read: () => items };
 }
 
 /** Gauge of the position of one item in the answer to a client's last search, from 1; 0 if the item is missing. */
-export function rankInAnswer(span: GaugeSpan, asker: ClientId, wanted: string): ObservingGauge {
-  let at: number | null = null;
-  const observer = whenAnswered(span, asker, (neighbours) => {
-    at = neighbours.findIndex(({ id }) => id === wanted) + 1;
+export function rankInAnswer(span: GaugeSpan, client: ClientId, itemId: string): ObservingGauge {
+  let rank: number | null = null;
+  const observer = whenAnswered(span, client, (neighbours) => {
+    rank = neighbours.findIndex(({ id }) => id === itemId) + 1;
   });
-  return { observer, read: () => at };
+  return { observer, read: () => rank };
 }
 
 /** Gauge of the milliseconds from a client's last search to its answer. A search without an answer has no time. */
-export function timeOfSearch(span: GaugeSpan, asker: ClientId): ObservingGauge {
+export function timeOfSearch(span: GaugeSpan, client: ClientId): ObservingGauge {
   let time: number | null = null;
-  const observer = whenSearchEnds(span, asker, (latency) => {
+  const observer = whenSearchEnds(span, client, (latency) => {
     time = latency === undefined ? null : toMillis(latency);
   });
   return { observer, read: () => time };

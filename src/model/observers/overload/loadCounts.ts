@@ -54,10 +54,10 @@ export class LoadMeter {
 }
 
 /** Measures one of the counts per second of the span, rounded to a whole number. */
-export function createLoadGauge({ from, to }: GaugeSpan, wanted: keyof LoadCounts): ObservingGauge {
+export function createLoadGauge({ from, to }: GaugeSpan, measure: keyof LoadCounts): ObservingGauge {
   let total = 0;
   const observer = observeLoad((name, at, amount) => {
-    if (name === wanted && at >= from && at < to) total += amount;
+    if (name === measure && at >= from && at < to) total += amount;
   });
   return { observer, read: () => (to > from ? Math.round(total / (toSeconds(to) - toSeconds(from))) : null) };
 }

@@ -63,7 +63,7 @@ function computeCapacity(
 }
 
 export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQueue[] {
-  const awaited = new Set(state.clients.flatMap(({ open }) => open.map(({ requestId }) => requestId)));
+  const awaitedIds = new Set(state.clients.flatMap(({ open }) => open.map(({ requestId }) => requestId)));
   return state.members.map(({ id }) => {
     const reads = (replicas.get(id)?.inbox ?? []).flatMap(({ at, input }) =>
       input.kind === "message" && input.message.kind === "readRequest"
@@ -73,7 +73,7 @@ export function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQ
     return {
       replicaId: id,
       waiting: reads.length,
-      abandoned: reads.filter(({ requestId }) => !awaited.has(requestId)).length,
+      abandoned: reads.filter(({ requestId }) => !awaitedIds.has(requestId)).length,
       longestWait: between(reads[0]?.at ?? state.now, state.now),
     };
   });
@@ -126,10 +126,17 @@ export class LoadHistoryRecorder {
   #takeSample(at: Micros): void {
     const { state } = this.#cluster;
     const voters = state.members.filter(({ id }) => committedMembers(state).voters.includes(id));
-    const stopped = voters.filter((member) => !isRunning(member)).map(({ id }) => id);
-    const paused = voters.filter(({ alive, conditions }) => alive && conditions.paused).map(({ id }) => id);
+    const stoppedIds = voters.filter((member) => !isRunning(member)).map(({ id }) => id);
+    const pausedIds = voters.filter(({ alive, conditions }) => alive && conditions.paused).map(({ id }) => id);
     const capacity = computeCapacity(state, voters.filter(isRunning), this.#searches);
-    this.#samples.push({ at, stopped, paused, capacity, remedies: listRemedies(state.config), ...this.#counts });
+    this.#samples.push({
+      at,
+      stopped: stoppedIds,
+      paused: pausedIds,
+      capacity,
+      remedies: listRemedies(state.config),
+      ...this.#counts,
+    });
     if (this.#samples.length > MAX_LOAD_SAMPLES) this.#samples.shift();
     this.#counts = createLoadCounts();
     this.#searches = { ...NO_SEARCHES };

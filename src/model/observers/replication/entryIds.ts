@@ -57,8 +57,8 @@ export function beginElectedEpoch(ids: EntryIds, term: Term, at: Micros, log: Lo
   addEpoch(ids, { term, at, previousId: findLastId(ids, log, at), restored: undefined });
 }
 
-export function beginRestoredEpoch(ids: EntryIds, term: Term, at: Micros, restored: RangeSet): void {
-  addEpoch(ids, { term, at, previousId: undefined, restored });
+export function beginRestoredEpoch(ids: EntryIds, term: Term, at: Micros, restoredIds: RangeSet): void {
+  addEpoch(ids, { term, at, previousId: undefined, restored: restoredIds });
 }
 
 /** The result also has ids that no entry uses, below the first index of each epoch. */
@@ -81,11 +81,11 @@ export function listIdsInLog(ids: EntryIds, log: Log, at: Micros): RangeSet {
 
 /** The entries in a backup, and those that are replayed on top of it, up to `lastReplayed`. */
 export function listRestoredIds(ids: EntryIds, { at, snapshot }: Backup, lastReplayed: Entry | undefined): RangeSet {
-  const saved = listIdsInLog(ids, { snapshot, entries: [] }, at);
-  if (lastReplayed === undefined) return saved;
+  const snapshotIds = listIdsInLog(ids, { snapshot, entries: [] }, at);
+  if (lastReplayed === undefined) return snapshotIds;
   // The replayed log may have reused the backup's terms and indexes, so the part before the backup's end can differ.
   const { appendedAt } = lastReplayed;
-  const skipped = listIdsInLog(ids, { snapshot, entries: [] }, appendedAt);
-  const logged = listIdsUpTo(ids, findEntryId(ids, versionOf(lastReplayed), appendedAt));
-  return uniteRanges([saved, subtractRanges(logged, skipped)]);
+  const skippedIds = listIdsInLog(ids, { snapshot, entries: [] }, appendedAt);
+  const loggedIds = listIdsUpTo(ids, findEntryId(ids, versionOf(lastReplayed), appendedAt));
+  return uniteRanges([snapshotIds, subtractRanges(loggedIds, skippedIds)]);
 }

@@ -24,7 +24,7 @@ function inMessages({ queue }: ClusterView, { id }: Member): readonly Item[] {
 /** Items in snapshots under way: a leader sends them all to a replica that needs entries from before its snapshot. */
 function inSnapshots({ members, network }: ClusterView, { id }: Member): readonly Item[] {
   return members.flatMap((leader) => {
-    const progress = leader.status.progress.find((peer) => peer.replicaId === id);
+    const progress = leader.status.progress.find((follower) => follower.replicaId === id);
     if (!leader.alive || progress?.state !== "snapshot") return [];
     if (network.links.get(linkKey(leader.id, id))?.cut !== false) return [];
     return [...(mirrorOf(leader)?.items.values() ?? [])];

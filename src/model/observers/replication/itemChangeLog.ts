@@ -17,23 +17,23 @@ export interface ItemChange {
 export class ChangeLog {
   #changes: ItemChange[] = [];
   /** Number of changes that are no longer remembered. */
-  #forgotten = 0;
+  #forgottenCount = 0;
 
   /** Number of all changes so far. */
   get count(): number {
-    return this.#forgotten + this.#changes.length;
+    return this.#forgottenCount + this.#changes.length;
   }
 
   /** Changes after the first `count`, oldest first; undefined if some of them are no longer remembered. */
   since(count: number): readonly ItemChange[] | undefined {
-    return count < this.#forgotten ? undefined : this.#changes.slice(count - this.#forgotten);
+    return count < this.#forgottenCount ? undefined : this.#changes.slice(count - this.#forgottenCount);
   }
 
   note(id: string, before: Item | undefined, after: Item | undefined): void {
     this.#changes.push({ id, before, after });
     if (this.#changes.length <= MAX_CHANGES) return;
     this.#changes = this.#changes.slice(MAX_CHANGES / 2);
-    this.#forgotten += MAX_CHANGES / 2;
+    this.#forgottenCount += MAX_CHANGES / 2;
   }
 }
 

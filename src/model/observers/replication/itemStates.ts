@@ -41,7 +41,7 @@ const DELETED = ACKNOWLEDGED_ITEM_STATES.indexOf("deleted");
 const DELETE_LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("deleteLost");
 const LOST = ACKNOWLEDGED_ITEM_STATES.indexOf("lost");
 
-const byteOf = (holding: ReplicaItemState) => REPLICA_ITEM_STATES.indexOf(holding);
+const byteOf = (itemState: ReplicaItemState) => REPLICA_ITEM_STATES.indexOf(itemState);
 const ABSENT = byteOf("absent");
 const HELD = byteOf("held");
 const OUTDATED = byteOf("outdated");
@@ -87,17 +87,22 @@ interface LiveReplicaItems {
  * The state of an item on a replica, as an index into {@link REPLICA_ITEM_STATES}. It follows from the keys of three versions: the
  * newest acknowledged one, the replica's own, and the newest on its way to the replica.
  */
-function replicaItemStateOf(mark: number, truth: number, here: number, coming: number): number {
-  const isTrue = mark === TRUE || mark === LOST;
-  if (here > 0) {
-    if (here > truth) return UNCONFIRMED;
-    if (here === truth) return HELD;
+function replicaItemStateOf(
+  acknowledgedState: number,
+  acknowledgedKey: number,
+  heldKey: number,
+  incomingKey: number,
+): number {
+  const isTrue = acknowledgedState === TRUE || acknowledgedState === LOST;
+  if (heldKey > 0) {
+    if (heldKey > acknowledgedKey) return UNCONFIRMED;
+    if (heldKey === acknowledgedKey) return HELD;
     if (!isTrue) return GHOST;
-    return coming >= truth ? ON_ITS_WAY : OUTDATED;
+    return incomingKey >= acknowledgedKey ? ON_ITS_WAY : OUTDATED;
   }
-  if (-here > truth) return isTrue ? UNCONFIRMED_DELETE : ABSENT;
-  if (coming > 0 && coming >= truth) return ON_ITS_WAY;
-  if (mark === LOST) return LOST_HERE;
+  if (-heldKey > acknowledgedKey) return isTrue ? UNCONFIRMED_DELETE : ABSENT;
+  if (incomingKey > 0 && incomingKey >= acknowledgedKey) return ON_ITS_WAY;
+  if (acknowledgedState === LOST) return LOST_HERE;
   return isTrue ? MISSING : ABSENT;
 }
 
@@ -110,13 +115,13 @@ function hasSameContent(a: Item, b: Item): boolean {
 export class ItemLedger {
   readonly #epoch: number;
   readonly #positions = new Map<string, number>();
-  /** The item at each position as it is shown, and in `#revised` the revision in which that last changed. */
-  readonly #shown: Item[] = [];
-  readonly #revised: number[] = [];
+  /** The item at each position as it is shown, and in `#revisions` the revision in which that last changed. */
+  readonly #displayedItems: Item[] = [];
+  readonly #revisions: number[] = [];
   #revision = 0;
   readonly #columns = new WeakMap<ReplicaMirror, HeldColumn>();
   /** The newest acknowledged version of every item, in the state of the run that is being read. */
-  #standings: GroundTruth["truth"] = new Map();
+  #acknowledgedItems: GroundTruth["truth"] = new Map();
 
   /** An empty ledger. `epoch` must be above 0, and differ from the epochs of other runs. */
   constructor(epoch: number) {
@@ -124,76 +129,78 @@ export class ItemLedger {
   }
 
   /** State of every item on every replica in `state`, a state of this run with an up-to-date status of all replicas. */
-  holdings(state: ClusterView, acknowledged: GroundTruth, known: HoldingsCursor): Holdings {
-    this.#standings = acknowledged.truth;
-    for (const { item } of this.#standings.values()) if (item !== undefined) this.#show(item);
+  holdings(state: ClusterView, acknowledged: GroundTruth, cursor: HoldingsCursor): Holdings {
+    this.#acknowledgedItems = acknowledged.truth;
+    for (const { item } of this.#acknowledgedItems.values()) if (item !== undefined) this.#display(item);
     const present = remainingReplicas(state);
     const live = present.map((member) => this.#live(state, member));
-    const size = this.#shown.length;
+    const size = this.#displayedItems.length;
     const truth = this.#truth(size, createLossLookup(state, acknowledged));
     const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
-    return { ...this.#buildUpdate(state.now, known, truth.marks), replicas };
+    return { ...this.#buildUpdate(state.now, cursor, truth.marks), replicas };
   }
 
   /** The items of a sharded cluster, and the shard of each. `clusters` has the state of each shard. */
-  storeItems(at: Micros, clusters: readonly ClusterState[], known: HoldingsCursor): ShardedItems {
+  storeItems(at: Micros, clusters: readonly ClusterState[], cursor: HoldingsCursor): ShardedItems {
     const truths = clusters.map((cluster) => monitorOf(cluster).truth);
-    for (const { truth } of truths) for (const { item } of truth.values()) if (item !== undefined) this.#show(item);
-    const marks = new Uint8Array(this.#shown.length);
-    const shards = new Uint8Array(this.#shown.length);
+    for (const { truth } of truths) for (const { item } of truth.values()) if (item !== undefined) this.#display(item);
+    const marks = new Uint8Array(this.#displayedItems.length);
+    const shards = new Uint8Array(this.#displayedItems.length);
     // No item is in two shards, so the items of all shards can be joined.
     for (const [shard, cluster] of clusters.entries()) {
       const { truth } = monitorOf(cluster);
       const lossOf = createLossLookup(cluster, truth);
-      for (const [id, own] of truth.truth) {
+      for (const [id, latest] of truth.truth) {
         const position = this.#positions.get(id);
         if (position === undefined) continue;
-        marks[position] = acknowledgedStateOf(own, lossOf);
+        marks[position] = acknowledgedStateOf(latest, lossOf);
         shards[position] = shard;
       }
     }
-    return { ...this.#buildUpdate(at, known, marks), shards };
+    return { ...this.#buildUpdate(at, cursor, marks), shards };
   }
 
-  #buildUpdate(at: Micros, known: HoldingsCursor, truth: Uint8Array): KnownItems {
-    const revision = known.epoch === this.#epoch ? known.revision : 0;
+  #buildUpdate(at: Micros, cursor: HoldingsCursor, truth: Uint8Array): KnownItems {
+    const revision = cursor.epoch === this.#epoch ? cursor.revision : 0;
     return {
       at,
       known: { epoch: this.#epoch, revision: this.#revision },
-      size: this.#shown.length,
+      size: this.#displayedItems.length,
       news: this.#changesSince(revision),
       truth,
     };
   }
 
   /** Shows `item` in this version from now on, and returns its position. */
-  #show(item: Item): number {
-    const position = this.#positions.get(item.id) ?? this.#shown.length;
-    const before = this.#shown[position];
-    if (before === item) return position;
-    if (before === undefined || !hasSameContent(before, item)) {
+  #display(item: Item): number {
+    const position = this.#positions.get(item.id) ?? this.#displayedItems.length;
+    const previous = this.#displayedItems[position];
+    if (previous === item) return position;
+    if (previous === undefined || !hasSameContent(previous, item)) {
       this.#revision += 1;
-      this.#revised[position] = this.#revision;
+      this.#revisions[position] = this.#revision;
     }
     this.#positions.set(item.id, position);
-    this.#shown[position] = item;
+    this.#displayedItems[position] = item;
     return position;
   }
 
   /** Shows `item` unless there is an acknowledged version to show. Returns the item's position. */
   #showUnacknowledged(item: Item): number {
     const position = this.#positions.get(item.id);
-    return position !== undefined && this.#standings.get(item.id)?.item !== undefined ? position : this.#show(item);
+    return position !== undefined && this.#acknowledgedItems.get(item.id)?.item !== undefined
+      ? position
+      : this.#display(item);
   }
 
   #truth(size: number, lossOf: LossLookup): TruthColumns {
     const marks = new Uint8Array(size);
     const keys = new Float64Array(size);
-    for (const [id, own] of this.#standings) {
+    for (const [id, latest] of this.#acknowledgedItems) {
       const position = this.#positions.get(id);
       if (position === undefined) continue;
-      keys[position] = versionSortKey(own.version);
-      marks[position] = acknowledgedStateOf(own, lossOf);
+      keys[position] = versionSortKey(latest.version);
+      marks[position] = acknowledgedStateOf(latest, lossOf);
     }
     return { marks, keys };
   }
@@ -202,30 +209,30 @@ export class ItemLedger {
   #live(state: ClusterView, member: Member): LiveReplicaItems | undefined {
     const mirror = mirrorOf(member);
     if (mirror === undefined) return undefined;
-    const held = this.#follow(mirror);
-    const coming = new Map<number, number>();
+    const heldColumn = this.#syncColumn(mirror);
+    const incomingKeys = new Map<number, number>();
     for (const item of listIncomingItems(state, member)) {
       const position = this.#showUnacknowledged(item);
-      coming.set(position, Math.max(coming.get(position) ?? 0, versionSortKey(item.version)));
+      incomingKeys.set(position, Math.max(incomingKeys.get(position) ?? 0, versionSortKey(item.version)));
     }
-    return { mirror, held, coming };
+    return { mirror, held: heldColumn, coming: incomingKeys };
   }
 
-  #follow(mirror: ReplicaMirror): HeldColumn {
-    const known = this.#columns.get(mirror);
-    const column = known ?? { keys: new Float64Array(this.#shown.length), changes: 0, unplaced: [] };
-    const changed = known === undefined ? undefined : mirror.changes.since(known.changes)?.map(({ id }) => id);
+  #syncColumn(mirror: ReplicaMirror): HeldColumn {
+    const cached = this.#columns.get(mirror);
+    const column = cached ?? { keys: new Float64Array(this.#displayedItems.length), changes: 0, unplaced: [] };
+    const changed = cached === undefined ? undefined : mirror.changes.since(cached.changes)?.map(({ id }) => id);
     if (changed === undefined) column.keys.fill(0);
-    const again = changed === undefined ? mirror.deletedIds() : column.unplaced;
+    const idsToRecheck = changed === undefined ? mirror.deletedIds() : column.unplaced;
     column.unplaced = [];
-    for (const id of changed ?? mirror.items.keys()) this.#note(mirror, column, id);
-    for (const id of again) this.#note(mirror, column, id);
+    for (const id of changed ?? mirror.items.keys()) this.#updateKey(mirror, column, id);
+    for (const id of idsToRecheck) this.#updateKey(mirror, column, id);
     column.changes = mirror.changes.count;
     this.#columns.set(mirror, column);
     return column;
   }
 
-  #note(mirror: ReplicaMirror, column: HeldColumn, id: string): void {
+  #updateKey(mirror: ReplicaMirror, column: HeldColumn, id: string): void {
     const item = mirror.items.get(id);
     const position = item === undefined ? this.#positions.get(id) : this.#showUnacknowledged(item);
     if (position === undefined) {
@@ -233,9 +240,9 @@ export class ItemLedger {
       return;
     }
     if (position >= column.keys.length) {
-      const grown = new Float64Array(Math.max(this.#shown.length, Math.ceil(position * 1.5) + 1));
-      grown.set(column.keys);
-      column.keys = grown;
+      const grownKeys = new Float64Array(Math.max(this.#displayedItems.length, Math.ceil(position * 1.5) + 1));
+      grownKeys.set(column.keys);
+      column.keys = grownKeys;
     }
     const deletion = item === undefined ? mirror.deletionOf(id) : undefined;
     if (item !== undefined) column.keys[position] = versionSortKey(item.version);
@@ -252,15 +259,15 @@ export class ItemLedger {
     const { id: replicaId, alive, disk } = member;
     const standings = new Uint8Array(size);
     const { marks, keys } = truth;
-    const here = live?.held.keys;
-    for (let position = 0; here !== undefined && position < size; position += 1) {
-      const coming = live?.coming.get(position) ?? 0;
+    const heldKeys = live?.held.keys;
+    for (let position = 0; heldKeys !== undefined && position < size; position += 1) {
+      const incomingKey = live?.coming.get(position) ?? 0;
       const truthKey = keys[position] ?? 0;
-      const own = here[position] ?? 0;
-      const isOutdated = own > truthKey && this.#isOvertaken(acknowledged, live?.mirror, position);
-      standings[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, own)
+      const heldKey = heldKeys[position] ?? 0;
+      const isOutdated = heldKey > truthKey && this.#isOvertaken(acknowledged, live?.mirror, position);
+      standings[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, heldKey)
         ? UNCONFIRMED_DELETE
-        : replicaItemStateOf(marks[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : own, coming);
+        : replicaItemStateOf(marks[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : heldKey, incomingKey);
     }
     for (const id of listUnsearchableIds(member, acknowledged)) {
       const position = this.#positions.get(id);
@@ -272,25 +279,28 @@ export class ItemLedger {
   /** True if a replica's version is older than the acknowledged one in spite of its later stamp (by a fast clock). */
   #isOvertaken(acknowledged: GroundTruth, mirror: ReplicaMirror | undefined, position: number): boolean {
     if (acknowledged.peers === undefined) return false;
-    const here = mirror?.items.get(this.#shown[position]?.id ?? "");
-    return here !== undefined && compareToCurrentTruth(acknowledged, here.id, here.version, here.version) < 0;
+    const heldItem = mirror?.items.get(this.#displayedItems[position]?.id ?? "");
+    return (
+      heldItem !== undefined && compareToCurrentTruth(acknowledged, heldItem.id, heldItem.version, heldItem.version) < 0
+    );
   }
 
   /** True if an acknowledged item is absent because of a newer delete that is part of the replica's snapshot. */
-  #isFoldedDelete(acknowledged: GroundTruth, snapshot: Snapshot, position: number, here: number): boolean {
-    const id = here === 0 ? this.#shown[position]?.id : undefined;
-    const known = id === undefined ? undefined : this.#standings.get(id);
-    if (id === undefined || known?.item === undefined) return false;
-    return deletedSince(acknowledged, snapshot, id, known.version);
+  #isFoldedDelete(acknowledged: GroundTruth, snapshot: Snapshot, position: number, heldKey: number): boolean {
+    const id = heldKey === 0 ? this.#displayedItems[position]?.id : undefined;
+    const latest = id === undefined ? undefined : this.#acknowledgedItems.get(id);
+    if (id === undefined || latest?.item === undefined) return false;
+    return deletedSince(acknowledged, snapshot, id, latest.version);
   }
 
   #changesSince(revision: number): ItemUpdates {
     const positions: number[] = [];
-    for (const [position, revised] of this.#revised.entries()) if (revised > revision) positions.push(position);
-    const items = positions.flatMap((position) => this.#shown[position] ?? []);
+    for (const [position, itemRevision] of this.#revisions.entries())
+      if (itemRevision > revision) positions.push(position);
+    const items = positions.flatMap((position) => this.#displayedItems[position] ?? []);
     const dimension = items.reduce((longest, { embedding }) => Math.max(longest, embedding.values.length), 0);
     const embeddings = new Float32Array(items.length * dimension);
-    for (const [at, { embedding }] of items.entries()) embeddings.set(embedding.values, at * dimension);
+    for (const [index, { embedding }] of items.entries()) embeddings.set(embedding.values, index * dimension);
     return {
       positions: Uint32Array.from(positions),
       ids: items.map(({ id }) => id),

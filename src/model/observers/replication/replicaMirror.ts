@@ -78,7 +78,7 @@ class LogMirror implements ReplicaMirror {
   /** The newest applied entries, one for each undo record of the store. */
   readonly #applied: Entry[] = [];
   /** Number of applied entries between {@link #snapshot} and the first of {@link #applied}. */
-  #settled = 0;
+  #settledCount = 0;
   /** Versions of applied deletes by item id, the newest last. */
   readonly #deletions = new Map<string, Version[]>();
   #snapshot: Snapshot;
@@ -88,14 +88,14 @@ class LogMirror implements ReplicaMirror {
     this.#source = source;
     this.#incarnation = incarnation;
     this.#snapshot = snapshot;
-    const settled = entries.slice(
+    const settledEntries = entries.slice(
       0,
       Math.max(0, source.lastIndex(status) - snapshot.lastIncludedIndex - MAX_UNDO_ENTRIES),
     );
     // Applying entries one by one is as fast if there are few entries and many items, whose digests are known.
-    this.#settled = settled.length > snapshot.items.length ? settled.length : 0;
-    this.#store = this.#settled === 0 ? restoreSnapshot(snapshot) : settledStore(snapshot, settled);
-    if (this.#settled > 0) for (const entry of settled) this.#noteDeletion(entry);
+    this.#settledCount = settledEntries.length > snapshot.items.length ? settledEntries.length : 0;
+    this.#store = this.#settledCount === 0 ? restoreSnapshot(snapshot) : settledStore(snapshot, settledEntries);
+    if (this.#settledCount > 0) for (const entry of settledEntries) this.#noteDeletion(entry);
   }
 
   get items(): ReadonlyMap<string, Item> {
@@ -118,12 +118,12 @@ class LogMirror implements ReplicaMirror {
     if (member.incarnation !== this.#incarnation || !this.#adoptSnapshot(member.disk.snapshot)) return false;
     const { entries, snapshot } = member.disk;
     const target = this.#source.lastIndex(member.status) - snapshot.lastIncludedIndex;
-    while (this.#settled + this.#applied.length > target || this.#isReplaced(entries)) {
+    while (this.#settledCount + this.#applied.length > target || this.#isReplaced(entries)) {
       if (this.#applied.length === 0) return false;
       this.#undo();
     }
-    for (let at = this.#settled + this.#applied.length; at < target; at += 1) {
-      const entry = entries[at];
+    for (let index = this.#settledCount + this.#applied.length; index < target; index += 1) {
+      const entry = entries[index];
       if (entry === undefined) return false;
       this.#apply(entry);
     }
@@ -136,7 +136,7 @@ class LogMirror implements ReplicaMirror {
   /** True if the newest applied entry is no longer in the log. Earlier entries may still be there. */
   #isReplaced(entries: readonly Entry[]): boolean {
     const { length } = this.#applied;
-    return length > 0 && this.#applied[length - 1] !== entries[this.#settled + length - 1];
+    return length > 0 && this.#applied[length - 1] !== entries[this.#settledCount + length - 1];
   }
 
   /** Removes the undo records of old entries. */
@@ -148,25 +148,25 @@ class LogMirror implements ReplicaMirror {
   #forget(count: number): void {
     this.#applied.splice(0, count);
     this.#store.undo.splice(0, count);
-    this.#settled += count;
+    this.#settledCount += count;
   }
 
   /** Adopts the disk's new `snapshot`. Returns false if that does not continue this mirror. */
   #adoptSnapshot(snapshot: Snapshot): boolean {
     if (snapshot === this.#snapshot) return true;
-    const folded = snapshot.lastIncludedIndex - this.#snapshot.lastIncludedIndex;
-    if (folded <= 0 || folded > this.#settled + this.#applied.length) return false;
-    if (folded > this.#settled) {
-      if (this.#applied[folded - this.#settled - 1]?.term !== snapshot.lastIncludedTerm) return false;
-      this.#forget(folded - this.#settled);
+    const compactedCount = snapshot.lastIncludedIndex - this.#snapshot.lastIncludedIndex;
+    if (compactedCount <= 0 || compactedCount > this.#settledCount + this.#applied.length) return false;
+    if (compactedCount > this.#settledCount) {
+      if (this.#applied[compactedCount - this.#settledCount - 1]?.term !== snapshot.lastIncludedTerm) return false;
+      this.#forget(compactedCount - this.#settledCount);
     }
-    this.#settled -= folded;
+    this.#settledCount -= compactedCount;
     this.#snapshot = snapshot;
     return true;
   }
 
   #apply(entry: Entry): void {
-    this.#changing(entry, () => applyEntry(this.#store, entry));
+    this.#trackChange(entry, () => applyEntry(this.#store, entry));
     this.#applied.push(entry);
     this.#noteDeletion(entry);
   }
@@ -174,25 +174,26 @@ class LogMirror implements ReplicaMirror {
   #noteDeletion(entry: Entry): void {
     const { operation } = entry;
     if (operation.kind !== "delete") return;
-    const before = this.#deletions.get(operation.id);
-    if (before === undefined) this.#deletions.set(operation.id, [versionOf(entry)]);
-    else before.push(versionOf(entry));
+    const deletions = this.#deletions.get(operation.id);
+    if (deletions === undefined) this.#deletions.set(operation.id, [versionOf(entry)]);
+    else deletions.push(versionOf(entry));
     // Earlier deletes are kept only to return to after an undo, and an undo goes back no further than `first`.
     const first = this.#applied[0]?.index ?? Number.POSITIVE_INFINITY;
-    while (before !== undefined && before.length > 2 && (before[1]?.logIndex ?? first) < first) before.shift();
+    while (deletions !== undefined && deletions.length > 2 && (deletions[1]?.logIndex ?? first) < first)
+      deletions.shift();
   }
 
   #undo(): void {
     const entry = present(this.#applied.pop(), "an entry to undo");
-    this.#changing(entry, () => undoEntry(this.#store));
+    this.#trackChange(entry, () => undoEntry(this.#store));
     if (entry.operation.kind === "delete") this.#deletions.get(entry.operation.id)?.pop();
   }
 
   /** Runs `change`, and notes the item of `entry` before and after it. */
-  #changing({ operation }: Entry, change: () => void): void {
-    const before = isWrite(operation) ? this.#store.items.get(operation.id) : undefined;
+  #trackChange({ operation }: Entry, change: () => void): void {
+    const previous = isWrite(operation) ? this.#store.items.get(operation.id) : undefined;
     change();
-    if (isWrite(operation)) this.changes.note(operation.id, before, this.#store.items.get(operation.id));
+    if (isWrite(operation)) this.changes.note(operation.id, previous, this.#store.items.get(operation.id));
   }
 }
 
@@ -216,8 +217,8 @@ export function trySearchableMirrorOf(member: Member): ReplicaMirror | undefined
 
 function followStore(member: Member, source: MirroredStore): ReplicaMirror | undefined {
   const { mirrors } = source;
-  const known = member.alive ? mirrors.get(member) : undefined;
-  if (known?.follow(member)) return known;
+  const cached = member.alive ? mirrors.get(member) : undefined;
+  if (cached?.follow(member)) return cached;
   mirrors.delete(member);
   if (!member.alive) return undefined;
   const mirror = member.disk.peerDisk === undefined ? new LogMirror(member, source) : new LeaderlessMirror(member);

@@ -19,8 +19,8 @@ export function leadingMember(cluster: Pick<ClusterView, "members">, last: Repli
 /** The last index at which two logs agree, searched from the end. Entries before a snapshot are assumed to agree. */
 function agreedIndex(leader: Log, follower: Log): number {
   let index: number = Math.min(lastLogIndex(leader), lastLogIndex(follower));
-  const folded = Math.max(leader.snapshot.lastIncludedIndex, follower.snapshot.lastIncludedIndex);
-  while (index > folded && termAt(leader, index) !== termAt(follower, index)) index -= 1;
+  const compactedIndex = Math.max(leader.snapshot.lastIncludedIndex, follower.snapshot.lastIncludedIndex);
+  while (index > compactedIndex && termAt(leader, index) !== termAt(follower, index)) index -= 1;
   return index;
 }
 
@@ -52,9 +52,9 @@ export function lagOf(
   if (leader === undefined || isOut) return { lag: ZERO, entries: 0 };
   const isFresh = knowsNoCommit(member);
   const isLeading = leader.id === member.id && member.status.role === "leader";
-  const agreed = isFresh && isLeading ? endBeforeTerm(member) : agreedIndex(leader.disk, member.disk);
+  const commonIndex = isFresh && isLeading ? endBeforeTerm(member) : agreedIndex(leader.disk, member.disk);
   const willHear = isFresh && network.links.get(linkKey(leader.id, member.id))?.cut !== true;
-  const applied = willHear ? agreed : Math.min(member.status.lastApplied, agreed);
+  const applied = willHear ? commonIndex : Math.min(member.status.lastApplied, commonIndex);
   const entries = lastLogIndex(leader.disk) - applied;
   if (entries <= 0) return { lag: ZERO, entries: 0 };
   const oldest = entryAt(leader.disk, applied + 1) ?? leader.disk.entries[0];
@@ -64,10 +64,10 @@ export function lagOf(
 /** Number of the leader's entries that `member` has not confirmed, or lacks if a new leader has not heard from it. */
 export function queueDepthOf(leader: Member | undefined, member: Member): number {
   if (leader === undefined || leader.id === member.id) return 0;
-  const progress = leader.status.progress.find((peer) => peer.replicaId === member.id);
+  const progress = leader.status.progress.find((follower) => follower.replicaId === member.id);
   if (progress === undefined) return 0;
-  const known = progress.matchIndex > 0 ? progress.matchIndex : agreedIndex(leader.disk, member.disk);
-  return Math.max(0, lastLogIndex(leader.disk) - known);
+  const matchIndex = progress.matchIndex > 0 ? progress.matchIndex : agreedIndex(leader.disk, member.disk);
+  return Math.max(0, lastLogIndex(leader.disk) - matchIndex);
 }
 
 /** How far a replica is behind. */
@@ -82,29 +82,29 @@ export interface LagAndQueue {
 
 /** Distance of `member` from the log of `leader`; without a leader, from the newest versions on any disk. */
 export function measureLagAndQueue(
-  peers: DivergenceState | undefined,
+  divergence: DivergenceState | undefined,
   leader: Member | undefined,
   member: Member,
   cluster: Pick<ClusterView, "network" | "now" | "group">,
 ): LagAndQueue {
-  if (peers === undefined) return { ...lagOf(cluster, leader, member), queued: queueDepthOf(leader, member) };
-  const { lag, entries } = behindBy(peers, member, cluster.now);
+  if (divergence === undefined) return { ...lagOf(cluster, leader, member), queued: queueDepthOf(leader, member) };
+  const { lag, entries } = behindBy(divergence, member, cluster.now);
   return { lag, entries, queued: entries };
 }
 
 /** For each replica, the number of hints, which are writes that other replicas keep for it. */
 function countHintsByRecipient(members: ClusterView["members"]): readonly number[] {
-  const kept = members.map(() => 0);
+  const hintCounts = members.map(() => 0);
   for (const { disk } of members) {
-    for (const { to } of disk.peerDisk?.hints ?? []) kept[slotOf(to)] = (kept[slotOf(to)] ?? 0) + 1;
+    for (const { to } of disk.peerDisk?.hints ?? []) hintCounts[slotOf(to)] = (hintCounts[slotOf(to)] ?? 0) + 1;
   }
-  return kept;
+  return hintCounts;
 }
 
 /** A sample of a leaderless cluster: how far each replica is behind, and the hints that others keep for it. */
-export function sampleLeaderlessLag(peers: DivergenceState, { members }: ClusterView, at: Micros): LagSample {
-  const behind = members.map((member) => behindBy(peers, member, at));
-  const [lag, queueDepth] = [behind.map((one) => one.lag), behind.map(({ entries }) => entries)];
+export function sampleLeaderlessLag(divergence: DivergenceState, { members }: ClusterView, at: Micros): LagSample {
+  const lags = members.map((member) => behindBy(divergence, member, at));
+  const [lag, queueDepth] = [lags.map((entry) => entry.lag), lags.map(({ entries }) => entries)];
   return { at, lag, queueDepth, kept: countHintsByRecipient(members) };
 }
 

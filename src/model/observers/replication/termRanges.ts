@@ -29,8 +29,8 @@ export function listTermRanges(log: Log): readonly TermRange[] {
 export function listDeletedRanges(removed: readonly Entry[]): readonly TermRange[] {
   const ranges: TermRange[] = [];
   for (const { term, index } of removed) {
-    const continued = ranges.at(-1)?.term === term ? ranges.pop() : undefined;
-    ranges.push({ term, from: continued?.from ?? index, to: index });
+    const continuedRange = ranges.at(-1)?.term === term ? ranges.pop() : undefined;
+    ranges.push({ term, from: continuedRange?.from ?? index, to: index });
   }
   return ranges.slice(-MAX_TERM_RANGES);
 }

@@ -13,44 +13,44 @@ const CONTEXT_OFFSETS = [-1, 0, 1];
 const MAX_POINTS_OF_INTEREST = 2;
 
 /** The first index at which two logs hold different entries; undefined if one log is the beginning of the other. */
-export function firstDifferingIndex(one: Log, other: Log): number | undefined {
-  const differs = (index: number) => {
-    const [a, b] = [termAt(one, index), termAt(other, index)];
+export function firstDifferingIndex(firstLog: Log, secondLog: Log): number | undefined {
+  const differsAt = (index: number) => {
+    const [a, b] = [termAt(firstLog, index), termAt(secondLog, index)];
     return a !== undefined && b !== undefined && a !== b;
   };
-  let differing = Math.min(lastLogIndex(one), lastLogIndex(other));
-  if (!differs(differing)) return undefined;
+  let differingIndex = Math.min(lastLogIndex(firstLog), lastLogIndex(secondLog));
+  if (!differsAt(differingIndex)) return undefined;
   // Logs that agree at an index agree before it (Log Matching), so halving finds where they begin to differ.
-  let agreeing = Math.max(one.snapshot.lastIncludedIndex, other.snapshot.lastIncludedIndex) - 1;
-  while (differing - agreeing > 1) {
-    const middle = Math.floor((agreeing + differing) / 2);
-    if (differs(middle)) differing = middle;
-    else agreeing = middle;
+  let agreeingIndex = Math.max(firstLog.snapshot.lastIncludedIndex, secondLog.snapshot.lastIncludedIndex) - 1;
+  while (differingIndex - agreeingIndex > 1) {
+    const middle = Math.floor((agreeingIndex + differingIndex) / 2);
+    if (differsAt(middle)) differingIndex = middle;
+    else agreeingIndex = middle;
   }
-  return differing;
+  return differingIndex;
 }
 
 /** Log indexes before `start` that are worth showing: where logs begin to differ, then where they end, in order. */
 function hiddenPlaces(logs: readonly Log[], reference: Log, start: number): readonly number[] {
   const partings = logs.flatMap((log) => firstDifferingIndex(log, reference) ?? []).sort((a, b) => a - b);
-  const ends = logs.map((log) => lastLogIndex(log)).sort((a, b) => a - b);
-  return [...partings.slice(0, 1), ...ends].filter((index) => index < start && index > 0);
+  const logEnds = logs.map((log) => lastLogIndex(log)).sort((a, b) => a - b);
+  return [...partings.slice(0, 1), ...logEnds].filter((index) => index < start && index > 0);
 }
 
 /** The log indexes that all strips show, the lowest first. `reference` is the log that the other replicas follow. */
 export function stripIndices(logs: readonly Log[], reference: Log): readonly LogIndex[] {
   const newest = Math.max(...logs.map((log) => lastLogIndex(log)));
   const last = Math.max(newest + 1, STRIP_LENGTH);
-  const chosen = new Set<number>();
-  let places = 0;
-  for (const place of hiddenPlaces(logs, reference, last - STRIP_LENGTH + 1)) {
-    if (places === MAX_POINTS_OF_INTEREST) break;
-    if (chosen.has(place)) continue;
-    for (const by of CONTEXT_OFFSETS) if (place + by > 0) chosen.add(place + by);
-    places += 1;
+  const indexes = new Set<number>();
+  let groupCount = 0;
+  for (const index of hiddenPlaces(logs, reference, last - STRIP_LENGTH + 1)) {
+    if (groupCount === MAX_POINTS_OF_INTEREST) break;
+    if (indexes.has(index)) continue;
+    for (const offset of CONTEXT_OFFSETS) if (index + offset > 0) indexes.add(index + offset);
+    groupCount += 1;
   }
-  for (let index = last; chosen.size < STRIP_LENGTH; index -= 1) chosen.add(index);
-  return [...chosen].sort((a, b) => a - b).map((index) => logIndex(index));
+  for (let index = last; indexes.size < STRIP_LENGTH; index -= 1) indexes.add(index);
+  return [...indexes].sort((a, b) => a - b).map((index) => logIndex(index));
 }
 
 /** The earliest terms in which the logs end, as many as a strip has places for. */

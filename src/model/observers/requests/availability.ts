@@ -20,7 +20,7 @@ export class AvailabilityMeter {
     this.#state = cluster.state;
     this.#since = cluster.state.now;
     this.#access = new WriteAccess(cluster, (at) => {
-      this.#account(at);
+      this.#accumulate(at);
       this.#isAvailable = this.canAcknowledge();
       this.#isServing = this.#isAvailable || this.canServe();
     });
@@ -48,11 +48,11 @@ export class AvailabilityMeter {
 
   unavailable(): Micros {
     this.#access.flush();
-    this.#account(this.#state.now);
+    this.#accumulate(this.#state.now);
     return this.#unavailable;
   }
 
-  #account(now: Micros): void {
+  #accumulate(now: Micros): void {
     if (!this.#isAvailable) this.#unavailable = after(this.#unavailable, between(this.#since, now));
     if (this.#isServing) this.#servedUntil = now;
     this.#since = now;

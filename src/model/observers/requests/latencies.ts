@@ -61,9 +61,9 @@ export class RunLatencies {
 
   /** Adds the latencies from another shard, without clients' searches, since those end only with the last shard. */
   takeOver(other: RunLatencies): void {
-    for (const what of ["write", "read", "search"] as const) {
-      this.#atReplica[what] = this.#atReplica[what].concat(other.#atReplica[what]);
-      if (what !== "search") this.#atClient[what] = this.#atClient[what].concat(other.#atClient[what]);
+    for (const kind of ["write", "read", "search"] as const) {
+      this.#atReplica[kind] = this.#atReplica[kind].concat(other.#atReplica[kind]);
+      if (kind !== "search") this.#atClient[kind] = this.#atClient[kind].concat(other.#atClient[kind]);
     }
   }
 
@@ -75,7 +75,7 @@ export class RunLatencies {
   /** Creates a tracker for a copy of the run. It inherits the open requests, but no samples. */
   carriedOn(): RunLatencies {
     const next = new RunLatencies();
-    for (const [id, open] of this.#received) next.#received.set(id, new Map(open));
+    for (const [id, pending] of this.#received) next.#received.set(id, new Map(pending));
     return next;
   }
 
@@ -93,14 +93,14 @@ export class RunLatencies {
     return this.#atClient.search;
   }
 
-  #receive(id: ReplicaId, requestId: number, at: Micros, what: OperationKind): void {
+  #receive(id: ReplicaId, requestId: number, at: Micros, kind: OperationKind): void {
     let ofReplica = this.#received.get(id);
     if (ofReplica === undefined) {
       ofReplica = new Map();
       this.#received.set(id, ofReplica);
     }
     // A request that is repeated while the replica works on it does not start the clock again.
-    if (!ofReplica.has(requestId)) ofReplica.set(requestId, { at, what });
+    if (!ofReplica.has(requestId)) ofReplica.set(requestId, { at, what: kind });
   }
 
   #answer(id: ReplicaId, requestId: number, at: Micros, answer: ClientAnswer): void {

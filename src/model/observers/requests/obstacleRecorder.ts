@@ -43,8 +43,8 @@ interface ClientRecord {
 const singleObstacles = new Map<PhaseKind, readonly Obstacle[]>();
 
 function listOnly(kind: PhaseKind): readonly Obstacle[] {
-  const known = singleObstacles.get(kind);
-  if (known !== undefined) return known;
+  const cached = singleObstacles.get(kind);
+  if (cached !== undefined) return cached;
   const obstacles = [{ kind }];
   singleObstacles.set(kind, obstacles);
   return obstacles;
@@ -71,8 +71,11 @@ export class ObstacleRecorder {
     this.#access = new WriteAccess(cluster, (at) => {
       for (const { id } of state.clients) this.#review(id, at);
     });
-    const own: Observer = { client: (id, { at }) => this.#record(id, at), fact: (event) => this.#noteEndings(event) };
-    this.observer = combineObservers([this.#access.observer, own]);
+    const ownObserver: Observer = {
+      client: (id, { at }) => this.#record(id, at),
+      fact: (event) => this.#noteEndings(event),
+    };
+    this.observer = combineObservers([this.#access.observer, ownObserver]);
   }
 
   /** Divides a time in which `client` waited. */
@@ -111,22 +114,24 @@ export class ObstacleRecorder {
     // A timeout takes effect with the next heartbeat and its round trip.
     const isOverdue = at - absence.since > (timeout ?? electionTimeout.max) + 2 * heartbeatInterval;
     // A controller that hears nobody declares nobody down, however long a replica stays away.
-    const ending = kind === "replicaRestart" && isOverdue ? undefined : kind;
-    endings.push({ at, replica, kind: ending, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
+    const endingKind = kind === "replicaRestart" && isOverdue ? undefined : kind;
+    endings.push({ at, replica, kind: endingKind, wasProlonged: absence.isAnnounced || isRestarted || isOverdue });
   }
 
   #review(client: ClientId, at: Micros): void {
     const [state, access, record] = [this.#state, this.#access, this.#recordOf(client)];
-    const connected = state.members.filter(({ id }) => access.areConnected(client, id));
-    const reached = connected.filter((one) => access.isRunning(one));
-    const serving = reached.filter((one) => access.canServe(one)).map(({ id }) => id);
-    for (const { id } of reached) this.#endAbsence(record, id, at, "replicaRestart");
+    const connectedMembers = state.members.filter(({ id }) => access.areConnected(client, id));
+    const reachableMembers = connectedMembers.filter((member) => access.isRunning(member));
+    const servingIds = reachableMembers.filter((member) => access.canServe(member)).map(({ id }) => id);
+    for (const { id } of reachableMembers) this.#endAbsence(record, id, at, "replicaRestart");
     record.reach = {
-      serving,
-      servingSince: serving.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
-      answering: connected.filter((one) => reached.includes(one) || (!one.alive && one.refuses)).map(({ id }) => id),
+      serving: servingIds,
+      servingSince: servingIds.every((id) => record.reach.serving.includes(id)) ? record.reach.servingSince : at,
+      answering: connectedMembers
+        .filter((member) => reachableMembers.includes(member) || (!member.alive && member.refuses))
+        .map(({ id }) => id),
     };
-    record.obstacles = serving.length > 0 ? [] : findClusterObstacles(state, access, reached);
+    record.obstacles = servingIds.length > 0 ? [] : findClusterObstacles(state, access, reachableMembers);
     for (const { kind, replica } of record.obstacles) {
       this.#kinds.add(kind);
       if (replica === undefined || record.absences.has(replica)) continue;

@@ -39,7 +39,7 @@ export function addOutageSpan(history: OutageHistory, span: OutageSpan): void {
 }
 
 export function toWriteOutage({ from, to, isOngoing, isSlow, waits }: OutageSpan): WriteOutage {
-  const longest = waits.reduce((most, [, wait]) => Math.max(most, wait), 0);
+  const longest = waits.reduce((max, [, wait]) => Math.max(max, wait), 0);
   const clients = waits.filter(([, wait]) => 2 * wait >= longest).map(([client]) => client);
   return { from, to: isOngoing ? undefined : to, clients: clients.sort((a, b) => a - b), ...(isSlow && { isSlow }) };
 }

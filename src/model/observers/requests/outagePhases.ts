@@ -22,30 +22,33 @@ export interface WaitEnding {
   readonly wasProlonged: boolean;
 }
 
-interface Stretch extends TimeSpan {
+interface ObstacleSpan extends TimeSpan {
   readonly kinds: readonly PhaseKind[];
 }
 
-function listStretches(changes: readonly ObstacleChange[], endings: readonly WaitEnding[]): readonly Stretch[] {
+function listStretches(
+  changes: readonly ObstacleChange[],
+  waitEndings: readonly WaitEnding[],
+): readonly ObstacleSpan[] {
   return changes.flatMap(({ at, obstacles }, position) => {
     const end = changes[position + 1]?.at ?? NEVER;
-    const cut = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
+    const splitAt = earlier(end, later(at, obstacles.find(({ until }) => until !== undefined)?.until ?? end));
     const resolve = (
       { kind, replica, isHeldUp, until = NEVER, next }: Obstacle,
       from: Micros,
     ): readonly PhaseKind[] => {
       if (from >= until) return next === undefined ? [] : [next];
-      const ending = endings.find((one) => one.replica === replica && one.at > from);
+      const ending = waitEndings.find((candidate) => candidate.replica === replica && candidate.at > from);
       if (isHeldUp && ending?.wasProlonged !== false) return [];
       // A leader leaves the in-sync set only after it has been replaced.
       return [(ending?.kind === "followerLag" && kind === "leaderTimeout" ? undefined : ending?.kind) ?? kind];
     };
     return [
-      { from: at, to: cut },
-      { from: cut, to: end },
+      { from: at, to: splitAt },
+      { from: splitAt, to: end },
     ]
       .filter(({ from, to }) => from < to)
-      .map((span) => ({ ...span, kinds: obstacles.flatMap((one) => resolve(one, span.from)) }));
+      .map((span) => ({ ...span, kinds: obstacles.flatMap((obstacle) => resolve(obstacle, span.from)) }));
   });
 }
 
@@ -53,38 +56,38 @@ function listStretches(changes: readonly ObstacleChange[], endings: readonly Wai
  * Where obstacles overlap, the one that ends last owns the time, because removing another would gain nothing. One lasting
  * obstacle can turn into another, as when a replica returns but may not lead, so they end together.
  */
-function findOwners(stretches: readonly Stretch[], position: number, end: Micros): readonly PhaseKind[] {
-  const { kinds = [], from = ZERO } = stretches[position] ?? {};
+function findOwners(obstacleSpans: readonly ObstacleSpan[], position: number, end: Micros): readonly PhaseKind[] {
+  const { kinds = [], from = ZERO } = obstacleSpans[position] ?? {};
   const measure = (isSame: (kind: PhaseKind) => boolean): number => {
     let last = position;
-    while (stretches[last + 1]?.kinds.some(isSame)) last += 1;
-    return earlier(stretches[last]?.to ?? from, end) - from;
+    while (obstacleSpans[last + 1]?.kinds.some(isSame)) last += 1;
+    return earlier(obstacleSpans[last]?.to ?? from, end) - from;
   };
   const lengths = kinds.map((kind) => {
-    const own = measure((other) => other === kind);
-    return { kind, own, together: isLasting(kind) ? measure(isLasting) : own };
+    const duration = measure((candidate) => candidate === kind);
+    return { kind, own: duration, together: isLasting(kind) ? measure(isLasting) : duration };
   });
-  const [owner, ...others] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
+  const [owner, ...otherPhases] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
   if (owner === undefined) return [];
-  const rivals = others.filter(({ own }) => own >= ALONGSIDE_SHARE * owner.own).map(({ kind }) => kind);
+  const concurrentKinds = otherPhases.filter(({ own }) => own >= ALONGSIDE_SHARE * owner.own).map(({ kind }) => kind);
   // If a replica is back before anybody has missed it, the rules for its absence have not come into play.
-  return [owner.kind, ...rivals].includes("replicaRestart")
+  return [owner.kind, ...concurrentKinds].includes("replicaRestart")
     ? ["replicaRestart"]
-    : [owner.kind, ...rivals.filter(isLasting)];
+    : [owner.kind, ...concurrentKinds.filter(isLasting)];
 }
 
 /** The phases follow each other without gaps, and cover exactly `wait`. */
 export function splitWait(
   changes: readonly ObstacleChange[],
-  endings: readonly WaitEnding[],
+  waitEndings: readonly WaitEnding[],
   wait: TimeSpan,
 ): readonly OutagePhase[] {
-  const stretches = listStretches(changes, endings);
+  const obstacleSpans = listStretches(changes, waitEndings);
   const phases: OutagePhase[] = [];
-  for (const [position, stretch] of stretches.entries()) {
-    const [from, to] = [later(stretch.from, wait.from), earlier(stretch.to, wait.to)];
+  for (const [position, obstacleSpan] of obstacleSpans.entries()) {
+    const [from, to] = [later(obstacleSpan.from, wait.from), earlier(obstacleSpan.to, wait.to)];
     if (from >= to) continue;
-    const [kind = "unknown", ...alongside] = findOwners(stretches, position, wait.to);
+    const [kind = "unknown", ...alongside] = findOwners(obstacleSpans, position, wait.to);
     const previous = phases.at(-1);
     if (previous?.kind === kind) phases[phases.length - 1] = { ...previous, to };
     else phases.push({ kind, from, to, alongside });

@@ -44,9 +44,9 @@ export function sumRequestCounts(streams: readonly RequestStream[]): RequestCoun
 
 /** In whole milliseconds, because a run over channels ends a microsecond later. */
 function measureLongestOutageSeconds(streams: readonly RequestStream[], now: Micros): number {
-  const longest = streams.reduce((most, stream) => {
+  const longest = streams.reduce((max, stream) => {
     const wait = findLongestWait(stream, now);
-    return wait === undefined ? most : Math.max(most, measureWait(wait, wait.endedAt));
+    return wait === undefined ? max : Math.max(max, measureWait(wait, wait.endedAt));
   }, 0);
   return Math.round(toMillis(micros(longest))) / 1_000;
 }
@@ -69,8 +69,8 @@ function listClients(streams: readonly RequestStream[]): readonly ClientId[] {
 export function buildClientsReport(streams: RequestStreams, now: Micros): Report["clients"] {
   const byClient = listClients(streams.writes).map((id): [string, ClientFigures] => {
     const pick = (kind: RequestKind): readonly RequestStream[] => streams[kind].filter(({ client }) => client === id);
-    const own = { writes: pick("writes"), reads: pick("reads"), searches: pick("searches") };
-    return [nameOf(id), summarizeRequests(own, now)];
+    const figuresByKind = { writes: pick("writes"), reads: pick("reads"), searches: pick("searches") };
+    return [nameOf(id), summarizeRequests(figuresByKind, now)];
   });
   return { ...summarizeRequests(streams, now), byClient: Object.fromEntries(byClient) };
 }
@@ -102,15 +102,15 @@ function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | unde
 }
 
 function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
-  const failing = streams.filter((stream) => isFailing(stream, now));
+  const failingStreams = streams.filter((stream) => isFailing(stream, now));
   const failuresByClient: Record<string, FailureCounts> = {};
   for (const { client, counts, unknown } of streams) {
     if (countUnsuccessful(counts) === 0) continue;
-    const own = { ...counts, failed: counts.failed - unknown, unknown };
-    failuresByClient[nameOf(client)] = addFailures(failuresByClient[nameOf(client)] ?? NO_FAILURES, own);
+    const totals = { ...counts, failed: counts.failed - unknown, unknown };
+    failuresByClient[nameOf(client)] = addFailures(failuresByClient[nameOf(client)] ?? NO_FAILURES, totals);
   }
   return {
-    failingClients: listClients(failing),
+    failingClients: listClients(failingStreams),
     failuresByClient,
     lastSucceededAt: streams.map((stream) => stream.lastSucceededAt).reduce(pickLatest, undefined),
     lastFailedAt: streams.map((stream) => stream.lastFailedAt).reduce(pickLatest, undefined),
@@ -132,8 +132,8 @@ function withCurrentWaits(span: OutageSpan, writes: readonly RequestStream[], no
   for (const stream of writes) {
     const { client, wait } = stream;
     if (wait === undefined || (wait.pausedAt === undefined && findNotableStretch(stream, now) === undefined)) continue;
-    const waited = measureWait(wait, now);
-    if (span.waits.some(([id]) => id === client)) waits.set(client, Math.max(waited, waits.get(client) ?? 0));
+    const waitDuration = measureWait(wait, now);
+    if (span.waits.some(([id]) => id === client)) waits.set(client, Math.max(waitDuration, waits.get(client) ?? 0));
   }
   return waits.size === 0 ? span : { ...span, waits: [...waits] };
 }
@@ -145,13 +145,13 @@ export function buildRequestsFrame(
   now: Micros,
   lostAfterTimeout: number,
 ): RequestsFrame {
-  const omitted = accounts.reduce((sum, { writeOutages }) => sum + writeOutages.omitted, 0);
-  const all: OutageHistory = { spans: [], omitted };
+  const omittedCount = accounts.reduce((sum, { writeOutages }) => sum + writeOutages.omitted, 0);
+  const history: OutageHistory = { spans: [], omitted: omittedCount };
   const spans = accounts.flatMap((account) => [...account.writeOutages.spans, ...listOngoingOutages(account, now)]);
-  for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(all, span);
-  const newest = all.spans.pop();
+  for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(history, span);
+  const newest = history.spans.pop();
   if (newest !== undefined)
-    all.spans.push(
+    history.spans.push(
       withCurrentWaits(
         newest,
         accounts.flatMap(({ writes }) => writes),
@@ -162,8 +162,8 @@ export function buildRequestsFrame(
     writes: describeStatus(streams.writes, now),
     reads: describeStatus(streams.reads, now),
     searches: describeStatus(streams.searches, now),
-    writeOutages: all.spans.map(toWriteOutage),
-    omittedOutages: all.omitted,
+    writeOutages: history.spans.map(toWriteOutage),
+    omittedOutages: history.omitted,
     lostAfterTimeout,
   };
 }

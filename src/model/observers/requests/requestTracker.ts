@@ -30,34 +30,34 @@ interface TrackingStep {
 
 /** Follows one step of a client, and returns what it means for the client's requests. */
 export function trackRequests(
-  open: OpenRequests,
+  openRequests: OpenRequests,
   client: ClientId,
   record: ClientRecord,
   cluster: ClusterView,
 ): readonly RequestEvent[] {
-  const tracking: TrackingStep = { open, client, record, cluster, events: [] };
+  const step: TrackingStep = { open: openRequests, client, record, cluster, events: [] };
   const { input, effects } = record;
-  if (input.kind === "message" && input.message.kind === "clientReply") trackReply(open, input.message);
+  if (input.kind === "message" && input.message.kind === "clientReply") trackReply(openRequests, input.message);
   for (const effect of effects) {
-    if (effect.kind === "report") trackOutcome(tracking, effect);
+    if (effect.kind === "report") trackOutcome(step, effect);
     else if (effect.message.kind === "writeRequest" || effect.message.kind === "readRequest") {
       const { requestId } = effect.message;
-      const request = open.get(requestId) ?? begin(tracking, requestId);
-      if (!request.isRefused) emit(tracking, "attempted", requestId, request);
+      const request = openRequests.get(requestId) ?? begin(step, requestId);
+      if (!request.isRefused) emit(step, "attempted", requestId, request);
       request.isRefused = false;
     }
   }
-  return tracking.events;
+  return step.events;
 }
 
-function emit(tracking: TrackingStep, step: RequestStep, requestId: RequestId, request: TrackedRequest): void {
-  const { events, client, record } = tracking;
+function emit(trackingStep: TrackingStep, step: RequestStep, requestId: RequestId, request: TrackedRequest): void {
+  const { events, client, record } = trackingStep;
   events.push({ at: record.at, step, client, kind: request.kind, startedAt: request.startedAt, requestId });
 }
 
-function kindOf(ask: ClientRequest): RequestKind {
-  if (ask.kind === "write") return "writes";
-  return ask.question.kind === "get" ? "reads" : "searches";
+function kindOf(request: ClientRequest): RequestKind {
+  if (request.kind === "write") return "writes";
+  return request.question.kind === "get" ? "reads" : "searches";
 }
 
 /** When the first attempt began, if this step retries a read or a search. */
@@ -71,21 +71,21 @@ function recallWrite({ writes }: ClusterView, requestId: RequestId, attemptedAt:
   return { kind: "writes", startedAt, isRefused: false };
 }
 
-function begin(tracking: TrackingStep, requestId: RequestId): TrackedRequest {
-  const { at, input } = tracking.record;
-  const firstAt = findFirstAttempt(tracking.record);
+function begin(step: TrackingStep, requestId: RequestId): TrackedRequest {
+  const { at, input } = step.record;
+  const firstAt = findFirstAttempt(step.record);
   const request =
     input.kind === "ask"
       ? { kind: kindOf(input.ask), startedAt: firstAt ?? at, isRefused: false }
-      : recallWrite(tracking.cluster, requestId, at);
-  tracking.open.set(requestId, request);
-  if (firstAt === undefined) emit(tracking, input.kind === "ask" ? "started" : "reopened", requestId, request);
+      : recallWrite(step.cluster, requestId, at);
+  step.open.set(requestId, request);
+  if (firstAt === undefined) emit(step, input.kind === "ask" ? "started" : "reopened", requestId, request);
   return request;
 }
 
-function end(tracking: TrackingStep, step: RequestStep, requestId: RequestId): void {
-  emit(tracking, step, requestId, present(tracking.open.get(requestId), "the request that ends"));
-  tracking.open.delete(requestId);
+function end(trackingStep: TrackingStep, step: RequestStep, requestId: RequestId): void {
+  emit(trackingStep, step, requestId, present(trackingStep.open.get(requestId), "the request that ends"));
+  trackingStep.open.delete(requestId);
 }
 
 const REFUSALS: ReadonlySet<ClientReply["answer"]["kind"]> = new Set([
@@ -96,35 +96,34 @@ const REFUSALS: ReadonlySet<ClientReply["answer"]["kind"]> = new Set([
   "noMetadataLeader",
 ]);
 
-function trackReply(open: OpenRequests, { requestId, answer: { kind } }: ClientReply): void {
-  const request = REFUSALS.has(kind) ? open.get(requestId) : undefined;
+function trackReply(openRequests: OpenRequests, { requestId, answer: { kind } }: ClientReply): void {
+  const request = REFUSALS.has(kind) ? openRequests.get(requestId) : undefined;
   if (request !== undefined) request.isRefused = true;
 }
 
-function trackOutcome(tracking: TrackingStep, { event, willRetry }: Extract<ClientEffect, { kind: "report" }>): void {
-  const { open, record, cluster } = tracking;
+function trackOutcome(step: TrackingStep, { event, willRetry }: Extract<ClientEffect, { kind: "report" }>): void {
+  const { open, record, cluster } = step;
   const { requestId } = event;
   switch (event.kind) {
     case "writeAcknowledged":
-      if (open.has(requestId)) end(tracking, "succeeded", requestId);
-      else
-        emit(tracking, "succeededLate", requestId, recallWrite(cluster, requestId, between(event.latency, record.at)));
+      if (open.has(requestId)) end(step, "succeeded", requestId);
+      else emit(step, "succeededLate", requestId, recallWrite(cluster, requestId, between(event.latency, record.at)));
       break;
     case "answered":
-      end(tracking, "succeeded", requestId);
+      end(step, "succeeded", requestId);
       break;
     case "writeUnknown":
-      end(tracking, "unknown", requestId);
+      end(step, "unknown", requestId);
       break;
     case "writeFailed":
     case "unanswered":
       if (willRetry) open.delete(requestId);
-      else end(tracking, "failed", requestId);
+      else end(step, "failed", requestId);
       break;
     case "skipped":
-      begin(tracking, requestId);
+      begin(step, requestId);
       // A request whose retry is skipped has been sent before, and has timed out.
-      end(tracking, findFirstAttempt(record) === undefined ? "skipped" : "failed", requestId);
+      end(step, findFirstAttempt(record) === undefined ? "skipped" : "failed", requestId);
       break;
     default:
   }

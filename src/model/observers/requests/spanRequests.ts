@@ -15,19 +15,20 @@ export interface SpanRequests {
 /** Starts a new account at the run's present time. */
 export function observeSpanRequests(state: ClusterState): SpanRequests {
   const { now: from } = state;
-  const { requests: before, openRequests } = monitorOf(state);
+  const { requests: initialAccount, openRequests } = monitorOf(state);
   const account = createRequestAccount(state.config.workload);
   for (const kind of REQUEST_KINDS) {
-    for (const { client, counts } of before[kind]) {
-      const started: RequestEvent = { at: from, step: "started", client, kind, startedAt: from };
-      for (let left = counts.open; left > 0; left -= 1) recordRequestEvent(account, started, state.config.workload);
+    for (const { client, counts } of initialAccount[kind]) {
+      const startEvent: RequestEvent = { at: from, step: "started", client, kind, startedAt: from };
+      for (let remaining = counts.open; remaining > 0; remaining -= 1)
+        recordRequestEvent(account, startEvent, state.config.workload);
     }
   }
-  const inherited = new Set(openRequests.keys());
+  const inheritedIds = new Set(openRequests.keys());
   /** A write that timed out before the span joins the account when it is acknowledged or sent again. */
   const adoptEarlierWrite = ({ client, requestId, startedAt }: RequestEvent): void => {
-    if (startedAt >= from || requestId === undefined || inherited.has(requestId)) return;
-    inherited.add(requestId);
+    if (startedAt >= from || requestId === undefined || inheritedIds.has(requestId)) return;
+    inheritedIds.add(requestId);
     const stream = present(account.writes[clientSlotOf(client)], "the client of a write");
     stream.counts.requests += 1;
     stream.counts.failed += 1;

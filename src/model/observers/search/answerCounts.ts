@@ -59,125 +59,138 @@ export interface AnswerCountState {
 
 export function createAnswerCounts(): AnswerCountState {
   const faults = { outdated: 0, missing: 0, ghost: 0, skipped: 0 };
-  const nobody = { right: 0, wrong: 0, ...faults, empty: 0, stale: 0 };
+  const zeroCounts = { right: 0, wrong: 0, ...faults, empty: 0, stale: 0 };
   return {
     open: new Map(),
     reads: new Map(),
     replaced: [],
     settled: 0,
-    counts: { ...nobody, lastRightAt: undefined },
+    counts: { ...zeroCounts, lastRightAt: undefined },
     own: new Map(),
   };
 }
 
 /** Processes one client event: a request, an acknowledgement or an answer. */
 export function countClientAnswers(
-  known: AnswererState,
-  customers: AnswerCountState,
+  answerer: AnswererState,
+  answerCounts: AnswerCountState,
   { cluster }: RunConfig,
   client: ClientId,
   { at, input, effects }: ClientRecord,
 ): void {
-  const { own } = customers;
+  const { own } = answerCounts;
   for (const effect of effects) {
     if (effect.kind === "send") {
       if (input.kind !== "ask") continue;
       const { message } = effect;
       if (message.kind !== "readRequest") continue;
       recordQuestion(own, client, message, at);
-      recordQuery(known.truth, customers, message.requestId, message.question);
+      recordQuery(answerer.truth, answerCounts, message.requestId, message.question);
       continue;
     }
     const { event } = effect;
-    if (event.kind === "writeAcknowledged") recordOwnWrite(known.truth, own, client, event, at);
+    if (event.kind === "writeAcknowledged") recordOwnWrite(answerer.truth, own, client, event, at);
     else if (event.kind === "unanswered") {
       recordUnanswered(own, client, event.requestId);
-      recordTimeout(customers, event.requestId);
+      recordTimeout(answerCounts, event.requestId);
     } else if (event.kind === "answered" && input.kind === "message" && input.message.kind === "clientReply") {
       const { requestId, by, appliedTo, unsearchableTo } = event;
-      const shown = checkAnswer(known, customers, cluster, client, input.message, at);
-      recordOwnAnswer(known.truth, own, client, { requestId, at, by, appliedTo, unsearchableTo, shown });
+      const shownItems = checkAnswer(answerer, answerCounts, cluster, client, input.message, at);
+      recordOwnAnswer(answerer.truth, own, client, { requestId, at, by, appliedTo, unsearchableTo, shown: shownItems });
     }
   }
 }
 
-function recordQuery(truth: GroundTruth, customers: AnswerCountState, requestId: RequestId, question: ReadQuery): void {
+function recordQuery(
+  truth: GroundTruth,
+  answerCounts: AnswerCountState,
+  requestId: RequestId,
+  question: ReadQuery,
+): void {
   if (question.kind === "get") {
-    customers.reads.set(requestId, { id: question.id, stood: truthNow(truth, question.id) });
+    answerCounts.reads.set(requestId, { id: question.id, stood: truthNow(truth, question.id) });
     return;
   }
   const { query, k } = question;
-  const changes = customers.settled + customers.replaced.length;
-  customers.open.set(requestId, { best: bestOfTruth(truth, query, k), k, changes });
+  const changes = answerCounts.settled + answerCounts.replaced.length;
+  answerCounts.open.set(requestId, { best: bestOfTruth(truth, query, k), k, changes });
 }
 
 /** Keeps an item's newest acknowledged version for open searches. Call this before each write is acknowledged. */
-export function keepReplacedTruth(truth: GroundTruth, customers: AnswerCountState, { id }: WriteOperation): void {
-  if (customers.open.size === 0) customers.settled += 1;
-  else customers.replaced.push({ id, stood: truthNow(truth, id) });
+export function keepReplacedTruth(truth: GroundTruth, answerCounts: AnswerCountState, { id }: WriteOperation): void {
+  if (answerCounts.open.size === 0) answerCounts.settled += 1;
+  else answerCounts.replaced.push({ id, stood: truthNow(truth, id) });
 }
 
 /** Removes an open search, and the item states that only it needed. */
-function close(customers: AnswerCountState, requestId: RequestId): void {
-  if (!customers.open.delete(requestId)) return;
+function close(answerCounts: AnswerCountState, requestId: RequestId): void {
+  if (!answerCounts.open.delete(requestId)) return;
   // Searches are in the order in which they were asked.
-  const oldest = customers.open.values().next().value?.changes ?? customers.settled + customers.replaced.length;
-  if (oldest > customers.settled) {
-    customers.replaced = customers.replaced.slice(oldest - customers.settled);
-    customers.settled = oldest;
+  const oldest =
+    answerCounts.open.values().next().value?.changes ?? answerCounts.settled + answerCounts.replaced.length;
+  if (oldest > answerCounts.settled) {
+    answerCounts.replaced = answerCounts.replaced.slice(oldest - answerCounts.settled);
+    answerCounts.settled = oldest;
   }
 }
 
-function recordTimeout(customers: AnswerCountState, requestId: RequestId): void {
-  customers.reads.delete(requestId);
-  close(customers, requestId);
+function recordTimeout(answerCounts: AnswerCountState, requestId: RequestId): void {
+  answerCounts.reads.delete(requestId);
+  close(answerCounts, requestId);
 }
 
-/** An item's newest acknowledged version when a search began. `later` lists the changes since then. */
-function stoodAt(acknowledged: GroundTruth, later: readonly PastItemState[], id: string): TruthAtRequest | undefined {
-  const change = later.find((replaced) => replaced.id === id);
+/** An item's newest acknowledged version when a search began. `laterChanges` lists the changes since then. */
+function stoodAt(
+  acknowledged: GroundTruth,
+  laterChanges: readonly PastItemState[],
+  id: string,
+): TruthAtRequest | undefined {
+  const change = laterChanges.find((candidate) => candidate.id === id);
   return change === undefined ? truthNow(acknowledged, id) : change.stood;
 }
 
 /** Judges an answer and counts it. Returns the items in which the answer may lack one of the client's own writes. */
 function checkAnswer(
-  known: AnswererState,
-  customers: AnswerCountState,
+  answerer: AnswererState,
+  answerCounts: AnswerCountState,
   cluster: ClusterConfig,
   client: ClientId,
   { requestId, answer }: ClientReply,
   at: Micros,
 ): readonly ShownItem[] {
   if (answer.kind !== "answered") return [];
-  const { counts } = customers;
+  const { counts } = answerCounts;
   if (answer.answer.kind === "item") {
-    const read = customers.reads.get(requestId);
-    customers.reads.delete(requestId);
-    if (read !== undefined && isStaleRead(known, read.id, read.stood, answer.answer, answer)) counts.stale += 1;
-    return shownByRead(customers.own, client, requestId, answer.answer);
+    const read = answerCounts.reads.get(requestId);
+    answerCounts.reads.delete(requestId);
+    if (read !== undefined && isStaleRead(answerer, read.id, read.stood, answer.answer, answer)) counts.stale += 1;
+    return shownByRead(answerCounts.own, client, requestId, answer.answer);
   }
-  const search = customers.open.get(requestId);
+  const search = answerCounts.open.get(requestId);
   if (search === undefined) return [];
   const { neighbours } = answer.answer;
-  const later = customers.replaced.slice(search.changes - customers.settled);
+  const laterChanges = answerCounts.replaced.slice(search.changes - answerCounts.settled);
   const { best, k } = search;
-  const standing = (id: string) => stoodAt(known.truth, later, id);
-  const judged = checkSearch(known, cluster, { best, k, standing }, neighbours, answer);
-  close(customers, requestId);
-  if (isStale(judged)) counts.stale += 1;
-  count(counts, judged, neighbours.length === 0 && best.length > 0, at);
-  const old = [...judged.outdated, ...judged.ghosts].map(({ id, version }) => ({ id, versions: [version] }));
-  return [...old, ...judged.missing.map(({ id }) => ({ id, versions: [] }))];
+  const truthOf = (id: string) => stoodAt(answerer.truth, laterChanges, id);
+  const judgement = checkSearch(answerer, cluster, { best, k, standing: truthOf }, neighbours, answer);
+  close(answerCounts, requestId);
+  if (isStale(judgement)) counts.stale += 1;
+  count(counts, judgement, neighbours.length === 0 && best.length > 0, at);
+  const staleItems = [...judgement.outdated, ...judgement.ghosts].map(({ id, version }) => ({
+    id,
+    versions: [version],
+  }));
+  return [...staleItems, ...judgement.missing.map(({ id }) => ({ id, versions: [] }))];
 }
 
-function count(counts: AnswerCountState["counts"], judged: JudgedAnswer, isEmpty: boolean, at: Micros): void {
-  const isSkipped = judged.skipped.length > 0;
+function count(counts: AnswerCountState["counts"], judgement: JudgedAnswer, isEmpty: boolean, at: Micros): void {
+  const isSkipped = judgement.skipped.length > 0;
   if (isEmpty) counts.empty += 1;
-  else if (isStale(judged) || isSkipped) {
+  else if (isStale(judgement) || isSkipped) {
     counts.wrong += 1;
-    if (judged.outdated.length > 0) counts.outdated += 1;
-    if (judged.missing.length > 0) counts.missing += 1;
-    if (judged.ghosts.length > 0) counts.ghost += 1;
+    if (judgement.outdated.length > 0) counts.outdated += 1;
+    if (judgement.missing.length > 0) counts.missing += 1;
+    if (judgement.ghosts.length > 0) counts.ghost += 1;
     if (isSkipped) counts.skipped += 1;
   } else {
     counts.right += 1;

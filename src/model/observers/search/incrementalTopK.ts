@@ -19,13 +19,13 @@ export class FixedQueries {
     const longest = queries.reduce((length, { values }) => Math.max(length, values.length), 0);
     this.#stride = Math.max(KERNEL_LANES, Math.ceil(longest / KERNEL_LANES) * KERNEL_LANES);
     this.#numbers = this.#kernel.memory(this.#stride * (this.count + 1) + this.count);
-    for (const [at, { values }] of queries.entries()) this.#numbers.set(values, this.#stride * (at + 1));
+    for (const [index, { values }] of queries.entries()) this.#numbers.set(values, this.#stride * (index + 1));
   }
 
   /** The score of an embedding for each query. */
   scoresOf(embedding: Embedding): Float32Array {
-    const known = this.#scores.get(embedding);
-    if (known !== undefined) return known;
+    const cached = this.#scores.get(embedding);
+    if (cached !== undefined) return cached;
     const values = embedding.values.subarray(0, this.#stride);
     this.#numbers.set(values);
     this.#numbers.fill(0, values.length, this.#stride);
@@ -43,7 +43,7 @@ class TopList {
   readonly #scores: number[] = [];
   readonly #length: number;
   /** True while the list holds every item of the set. */
-  #isWhole = true;
+  #hasAllItems = true;
 
   constructor(length: number) {
     this.#length = length;
@@ -51,42 +51,42 @@ class TopList {
 
   /** True if the list can name the `k` nearest items, or all items of a smaller set. */
   has(k: number): boolean {
-    return this.#isWhole || this.items.length >= k;
+    return this.#hasAllItems || this.items.length >= k;
   }
 
   /** Removes an item. Returns true if the item was in the list. */
   remove(id: string, score: number): boolean {
-    if (!this.#isWhole && score < this.#last) return false;
-    const place = this.#placeOf(id, score);
-    if (this.items[place]?.id !== id) return false;
-    this.items.splice(place, 1);
-    this.#scores.splice(place, 1);
+    if (!this.#hasAllItems && score < this.#last) return false;
+    const rank = this.#placeOf(id, score);
+    if (this.items[rank]?.id !== id) return false;
+    this.items.splice(rank, 1);
+    this.#scores.splice(rank, 1);
     return true;
   }
 
   /** Adds an item. Returns true if the item is in the list now. */
   insert(item: Item, score: number): boolean {
-    if (!this.#isWhole && score < this.#last) return false;
-    const place = this.#placeOf(item.id, score);
+    if (!this.#hasAllItems && score < this.#last) return false;
+    const rank = this.#placeOf(item.id, score);
     // Beyond the last item of an incomplete list, there may be better items that the list does not hold.
-    if (!this.#isWhole && place === this.items.length) return false;
-    this.#putAt(place, item, score);
+    if (!this.#hasAllItems && rank === this.items.length) return false;
+    this.#putAt(rank, item, score);
     if (this.items.length <= this.#length) return true;
     this.items.pop();
     this.#scores.pop();
-    this.#isWhole = false;
-    return place < this.#length;
+    this.#hasAllItems = false;
+    return rank < this.#length;
   }
 
-  /** Inserts an item at `place`. In lists as short as these a loop is quicker than `splice`. */
-  #putAt(place: number, item: Item, score: number): void {
+  /** Inserts an item at `rank`. In lists as short as these a loop is quicker than `splice`. */
+  #putAt(rank: number, item: Item, score: number): void {
     const { items } = this;
-    for (let at = items.length; at > place; at -= 1) {
-      items[at] = items[at - 1] ?? item;
-      this.#scores[at] = this.#scores[at - 1] ?? score;
+    for (let index = items.length; index > rank; index -= 1) {
+      items[index] = items[index - 1] ?? item;
+      this.#scores[index] = this.#scores[index - 1] ?? score;
     }
-    items[place] = item;
-    this.#scores[place] = score;
+    items[rank] = item;
+    this.#scores[rank] = score;
   }
 
   get #last(): number {
@@ -97,8 +97,8 @@ class TopList {
     let [low, high] = [0, this.items.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const there = this.#scores[middle] ?? 0;
-      if (there > score || (there === score && (this.items[middle]?.id ?? "") < id)) low = middle + 1;
+      const middleScore = this.#scores[middle] ?? 0;
+      if (middleScore > score || (middleScore === score && (this.items[middle]?.id ?? "") < id)) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -144,13 +144,13 @@ export class IncrementalTopK {
   }
 
   #change({ id, before, after }: ItemChange): void {
-    const gone = before === undefined ? undefined : this.#queries.scoresOf(before.embedding);
-    const come = after === undefined ? undefined : this.#queries.scoresOf(after.embedding);
+    const removedScores = before === undefined ? undefined : this.#queries.scoresOf(before.embedding);
+    const addedScores = after === undefined ? undefined : this.#queries.scoresOf(after.embedding);
     for (let query = 0; query < this.#lists.length; query += 1) {
       const list = this.#lists[query];
       if (list === undefined) continue;
-      const wasThere = gone !== undefined && list.remove(id, gone[query] ?? 0);
-      const isThere = come !== undefined && after !== undefined && list.insert(after, come[query] ?? 0);
+      const wasThere = removedScores !== undefined && list.remove(id, removedScores[query] ?? 0);
+      const isThere = addedScores !== undefined && after !== undefined && list.insert(after, addedScores[query] ?? 0);
       if (wasThere || isThere) this.#touch(query);
     }
   }

@@ -54,11 +54,11 @@ interface ReceivedAnswer {
 type ReadAnswer = Extract<StoreAnswer, { readonly kind: "item" }>;
 
 function readsOf(state: OwnReadsState, client: ClientId): OwnReads {
-  const known = state.get(client);
-  if (known !== undefined) return known;
-  const reads: OwnReads = { saved: new Map(), asked: new Map(), missed: undefined };
-  state.set(client, reads);
-  return reads;
+  const existing = state.get(client);
+  if (existing !== undefined) return existing;
+  const ownReads: OwnReads = { saved: new Map(), asked: new Map(), missed: undefined };
+  state.set(client, ownReads);
+  return ownReads;
 }
 
 /** Remembers an acknowledged write of `client`, for which its later reads and searches will be checked. */
@@ -70,8 +70,8 @@ export function recordOwnWrite(
   at: Micros,
 ): void {
   const { saved } = readsOf(state, client);
-  const before = saved.get(id);
-  if (before !== undefined && compareVersions(before.version, version) > 0) return;
+  const previous = saved.get(id);
+  if (previous !== undefined && compareVersions(previous.version, version) > 0) return;
   saved.delete(id);
   saved.set(id, { version, outdatedAt: peers?.began.get(requestId), at, deleted: kind === "delete" });
   const oldest = saved.keys().next().value;
@@ -95,8 +95,8 @@ export function recordUnanswered(state: OwnReadsState, client: ClientId, request
 
 /** The client's own write of `id`, if it was acknowledged before the read `requestId` began. */
 function acknowledgedBefore({ saved, asked }: OwnReads, requestId: RequestId, id: string): OwnWrite | undefined {
-  const [own, question] = [saved.get(id), asked.get(requestId)];
-  return own !== undefined && question !== undefined && own.at <= question.at ? own : undefined;
+  const [ownWrite, question] = [saved.get(id), asked.get(requestId)];
+  return ownWrite !== undefined && question !== undefined && ownWrite.at <= question.at ? ownWrite : undefined;
 }
 
 /** Versions that the answer to a read shows of the item that `client` asked for. */
@@ -111,20 +111,20 @@ export function shownByRead(
   return [{ id, versions: item === undefined ? [] : [item, ...siblings].map(({ version }) => version) }];
 }
 
-/** True if an answer lacks the write `own`, and nothing newer replaces that write. */
+/** True if an answer lacks `ownWrite`, and nothing newer replaces that write. */
 function missesOwnWrite(
   truth: GroundTruth,
   { id, versions }: ShownItem,
-  own: OwnWrite,
+  ownWrite: OwnWrite,
   appliedTo: Version,
   isSearch: boolean,
 ): boolean {
-  const isOlder = (version: Version) => compareToTruth(truth, id, version, own) < 0;
+  const isOlder = (version: Version) => compareToTruth(truth, id, version, ownWrite) < 0;
   if (versions.length > 0) return versions.every(isOlder);
-  if (own.deleted) return false;
-  if (truth.peers === undefined) return !isReplacedBy(truth, id, own.version, appliedTo);
+  if (ownWrite.deleted) return false;
+  if (truth.peers === undefined) return !isReplacedBy(truth, id, ownWrite.version, appliedTo);
   // The answer to a read of a single item carries the version of a delete, unless the delete is forgotten.
-  return isSearch || (!isForgotten(truth.peers, id, own, appliedTo) && isOlder(appliedTo));
+  return isSearch || (!isForgotten(truth.peers, id, ownWrite, appliedTo) && isOlder(appliedTo));
 }
 
 /** Checks an answer to `client`. The newest own write that it lacks is kept as `missed` until the next answer. */
@@ -135,16 +135,18 @@ export function recordOwnAnswer(
   answer: ReceivedAnswer,
 ): void {
   const { requestId, at, by, appliedTo, shown } = answer;
-  const reads = readsOf(state, client);
-  const isSearch = reads.asked.get(requestId)?.id === undefined;
+  const ownReads = readsOf(state, client);
+  const isSearch = ownReads.asked.get(requestId)?.id === undefined;
   const missed = shown
     .flatMap((item) => {
-      const own = acknowledgedBefore(reads, requestId, item.id);
-      return own !== undefined && missesOwnWrite(truth, item, own, appliedTo, isSearch) ? [{ ...item, own }] : [];
+      const ownWrite = acknowledgedBefore(ownReads, requestId, item.id);
+      return ownWrite !== undefined && missesOwnWrite(truth, item, ownWrite, appliedTo, isSearch)
+        ? [{ ...item, own: ownWrite }]
+        : [];
     })
     .sort((a, b) => b.own.at - a.own.at)[0];
-  reads.asked.delete(requestId);
-  reads.missed =
+  ownReads.asked.delete(requestId);
+  ownReads.missed =
     missed === undefined
       ? undefined
       : {

@@ -43,19 +43,19 @@ interface ReceivedAnswer {
 
 type WriteAcknowledgedEvent = Extract<ClientEvent, { kind: "writeAcknowledged" }>;
 
-function isLater(one: OwnWrite, other: OwnWrite): boolean {
-  if (one.outdatedAt === undefined || other.outdatedAt === undefined) {
-    return compareVersions(one.version, other.version) > 0;
+function isLater(a: OwnWrite, b: OwnWrite): boolean {
+  if (a.outdatedAt === undefined || b.outdatedAt === undefined) {
+    return compareVersions(a.version, b.version) > 0;
   }
-  return one.outdatedAt > other.outdatedAt;
+  return a.outdatedAt > b.outdatedAt;
 }
 
 export class ReadQuality {
   readonly #state: ClusterState;
   readonly #monitor: RunMonitor;
-  readonly #asked = new Map<number, ExpectedResult>();
+  readonly #expectations = new Map<number, ExpectedResult>();
   readonly #history = new Map<string, OwnWrite[]>();
-  #served = 0;
+  #servedCount = 0;
   #stale = 0;
   /** Number of stale answers to reads of single items. */
   staleReads = 0;
@@ -76,13 +76,13 @@ export class ReadQuality {
       for (const effect of effects) {
         if (effect.kind === "send" && input.kind === "ask") {
           const { message } = effect;
-          if (message.kind === "readRequest") this.#ask(message.requestId, message.question, at);
+          if (message.kind === "readRequest") this.#recordRequest(message.requestId, message.question, at);
         } else if (effect.kind === "report") {
           const { event } = effect;
           if (event.kind === "writeAcknowledged") this.#acknowledged(event, at);
           else if (event.kind === "answered" && input.kind === "message" && input.message.kind === "clientReply") {
-            this.#answered(input.message, at);
-          } else if (event.kind === "unanswered") this.#asked.delete(event.requestId);
+            this.#recordReply(input.message, at);
+          } else if (event.kind === "unanswered") this.#expectations.delete(event.requestId);
         }
       }
     },
@@ -91,7 +91,7 @@ export class ReadQuality {
   /** Creates a tracker for a copy of the run. It inherits the open reads and acknowledged writes, but no results. */
   carriedOn(ofCopy: ClusterState): ReadQuality {
     const next = new ReadQuality(ofCopy);
-    for (const [requestId, truth] of this.#asked) next.#asked.set(requestId, truth);
+    for (const [requestId, expected] of this.#expectations) next.#expectations.set(requestId, expected);
     for (const [id, versions] of this.#history) next.#history.set(id, [...versions]);
     return next;
   }
@@ -103,7 +103,7 @@ export class ReadQuality {
 
   report(): ReadReport {
     return {
-      served: this.#served,
+      served: this.#servedCount,
       stale: this.#stale,
       searches: this.#searches,
       recall: this.#searches === 0 ? null : this.#recallSum / this.#searches,
@@ -114,31 +114,41 @@ export class ReadQuality {
 
   #acknowledged({ operation, version, requestId }: WriteAcknowledgedEvent, at: Micros): void {
     const { id, kind } = operation;
-    const known = this.#history.get(id);
+    const itemWrites = this.#history.get(id);
     const outdatedAt = this.#monitor.truth.peers?.began.get(requestId);
     const acknowledgement = { version, deleted: kind === "delete", at, outdatedAt };
-    if (known === undefined) this.#history.set(id, [acknowledgement]);
-    else known.push(acknowledgement);
+    if (itemWrites === undefined) this.#history.set(id, [acknowledgement]);
+    else itemWrites.push(acknowledgement);
   }
 
-  #ask(requestId: number, question: ReadQuery, at: Micros): void {
+  #recordRequest(requestId: number, question: ReadQuery, at: Micros): void {
     if (question.kind === "get") {
-      this.#asked.set(requestId, { kind: "get", id: question.id, stood: truthNow(this.#monitor.truth, question.id) });
+      this.#expectations.set(requestId, {
+        kind: "get",
+        id: question.id,
+        stood: truthNow(this.#monitor.truth, question.id),
+      });
       return;
     }
     const { query, k } = question;
-    this.#asked.set(requestId, { kind: "search", best: bestOfTruth(this.#monitor.truth, query, k), k, askedAt: at });
+    this.#expectations.set(requestId, {
+      kind: "search",
+      best: bestOfTruth(this.#monitor.truth, query, k),
+      k,
+      askedAt: at,
+    });
   }
 
-  #answered(reply: ClientReply, at: Micros): void {
-    const truth = this.#asked.get(reply.requestId);
-    if (truth === undefined || reply.answer.kind !== "answered") return;
-    this.#asked.delete(reply.requestId);
-    this.#served += 1;
-    const given = { answer: reply.answer.answer, by: reply.answer, at };
-    const stale = truth.kind === "get" ? this.#judgeGet(truth, given) : this.#judgeSearch(truth, given);
-    if (stale) this.#stale += 1;
-    if (stale && truth.kind === "get") this.staleReads += 1;
+  #recordReply(reply: ClientReply, at: Micros): void {
+    const expected = this.#expectations.get(reply.requestId);
+    if (expected === undefined || reply.answer.kind !== "answered") return;
+    this.#expectations.delete(reply.requestId);
+    this.#servedCount += 1;
+    const received = { answer: reply.answer.answer, by: reply.answer, at };
+    const isStaleAnswer =
+      expected.kind === "get" ? this.#judgeGet(expected, received) : this.#judgeSearch(expected, received);
+    if (isStaleAnswer) this.#stale += 1;
+    if (isStaleAnswer && expected.kind === "get") this.staleReads += 1;
   }
 
   #judgeGet({ id, stood }: Extract<ExpectedResult, { kind: "get" }>, { answer, by, at }: ReceivedAnswer): boolean {
@@ -147,39 +157,39 @@ export class ReadQuality {
     return true;
   }
 
-  #judgeSearch(truth: Extract<ExpectedResult, { kind: "search" }>, { answer, by, at }: ReceivedAnswer): boolean {
+  #judgeSearch(expected: Extract<ExpectedResult, { kind: "search" }>, { answer, by, at }: ReceivedAnswer): boolean {
     if (answer.kind !== "neighbours") return false;
-    const { best, k, askedAt } = truth;
-    const standing = (id: string) => this.#standingAt(id, askedAt);
+    const { best, k, askedAt } = expected;
+    const truthOf = (id: string) => this.#standingAt(id, askedAt);
     const { cluster } = this.#state.config;
-    const judged = checkSearch(this.#monitor, cluster, { best, k, standing }, answer.neighbours, by);
-    const { recall, outdated, ghosts } = judged;
+    const judgement = checkSearch(this.#monitor, cluster, { best, k, standing: truthOf }, answer.neighbours, by);
+    const { recall, outdated, ghosts } = judgement;
     this.#searches += 1;
     this.#recallSum += recall;
     this.#leastRecall = Math.min(this.#leastRecall, recall);
     for (const { id, version } of [...outdated, ...ghosts]) this.#noteAge(id, version, at);
-    const isOld = isStale(judged);
-    if (!isOld && judged.skipped.length > 0) this.#passedOver += 1;
+    const isOld = isStale(judgement);
+    if (!isOld && judgement.skipped.length > 0) this.#passedOver += 1;
     return isOld;
   }
 
   /** The newest version of the item `id` acknowledged by `at`. Without a leader, the write that began last counts. */
   #standingAt(id: string, at: Micros): TruthAtRequest | undefined {
     let newest: OwnWrite | undefined;
-    for (const one of this.#history.get(id) ?? []) {
-      if (one.at <= at && (newest === undefined || isLater(one, newest))) newest = one;
+    for (const a of this.#history.get(id) ?? []) {
+      if (a.at <= at && (newest === undefined || isLater(a, newest))) newest = a;
     }
     return newest;
   }
 
-  /** Time at which a newer version of `id` was first acknowledged; undefined if that was not by `before`. */
-  #supersededAt(id: string, version: Version, before: Micros): Micros | undefined {
-    return this.#history.get(id)?.find((newer) => newer.at <= before && compareVersions(newer.version, version) > 0)
+  /** Time at which a newer version of `id` was first acknowledged; undefined if that was not by `deadline`. */
+  #supersededAt(id: string, version: Version, deadline: Micros): Micros | undefined {
+    return this.#history.get(id)?.find((write) => write.at <= deadline && compareVersions(write.version, version) > 0)
       ?.at;
   }
 
   #noteAge(id: string, version: Version, at: Micros): void {
-    const since = this.#supersededAt(id, version, at);
-    if (since !== undefined) this.#oldest = Math.max(this.#oldest, toSeconds(between(since, at)));
+    const supersededAt = this.#supersededAt(id, version, at);
+    if (supersededAt !== undefined) this.#oldest = Math.max(this.#oldest, toSeconds(between(supersededAt, at)));
   }
 }

@@ -108,8 +108,8 @@ export class ReadSources {
   #receive(id: ReplicaId, { open }: Coordinator, { from, message }: InFlightMessage, arrivedAt: Micros): void {
     if (message.kind === "readProbeReply" || message.kind === "heldVersions") {
       const round = message.kind === "heldVersions" ? message.operation : message.readId;
-      const heard = open.findLast((request) => request.round === round)?.heard;
-      if (isReplica(from) && heard?.includes(from) === false) heard.push(from);
+      const responders = open.findLast((request) => request.round === round)?.heard;
+      if (isReplica(from) && responders?.includes(from) === false) responders.push(from);
     } else if (message.kind === "readRequest" || message.kind === "writeRequest") {
       const itemId = this.#findAskedItem(message);
       if (itemId === undefined) return;
@@ -137,12 +137,12 @@ export class ReadSources {
       if (request?.isRead && request.round !== undefined) this.#quorums.set(message, this.#listCounted(id, request));
       return;
     }
-    const begun = findRound(message);
-    if (begun === undefined || begun.round <= coordinator.newestRound) return;
-    coordinator.newestRound = begun.round;
+    const startedRound = findRound(message);
+    if (startedRound === undefined || startedRound.round <= coordinator.newestRound) return;
+    coordinator.newestRound = startedRound.round;
     // A busy replica takes the requests for one item in their order of arrival.
-    const request = open.find(({ round, itemId }) => round === undefined && itemId === begun.itemId);
-    if (request !== undefined) request.round = begun.round;
+    const request = open.find(({ round, itemId }) => round === undefined && itemId === startedRound.itemId);
+    if (request !== undefined) request.round = startedRound.round;
   }
 
   /** Answers that arrive after the quorum is complete do not count, even if the reply has not left yet. */
@@ -152,9 +152,9 @@ export class ReadSources {
       committedMembers(this.#cluster),
       { excluded: this.#cluster.members.find((member) => member.id === id)?.conditions.excluded },
     );
-    const counted = rules
+    const countedReplicas = rules
       .readQuorum(id)
-      .flatMap(({ among, needed }) => heard.filter((other) => among.includes(other)).slice(0, needed));
-    return [...new Set(counted)].sort((a, b) => a - b);
+      .flatMap(({ among, needed }) => heard.filter((replica) => among.includes(replica)).slice(0, needed));
+    return [...new Set(countedReplicas)].sort((a, b) => a - b);
   }
 }

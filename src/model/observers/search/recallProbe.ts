@@ -25,8 +25,11 @@ const queryCaches = { 1: new WeakMap<CatalogueItem, FixedQueries>(), 2: new Weak
 /** Queries for a catalogue: the initial embeddings of items at equal distances in the catalogue. */
 export function pickProbeQueries(catalogue: readonly CatalogueItem[]): readonly Embedding[] {
   const count = Math.min(PROBE_QUERIES, catalogue.length);
-  const chosen = Array.from({ length: count }, (_, at) => catalogue[Math.floor((at * catalogue.length) / count)]);
-  return chosen.flatMap((item) => item?.drafts[0]?.embedding ?? []);
+  const sampledItems = Array.from(
+    { length: count },
+    (_, index) => catalogue[Math.floor((index * catalogue.length) / count)],
+  );
+  return sampledItems.flatMap((item) => item?.drafts[0]?.embedding ?? []);
 }
 
 function queriesFor(catalogue: readonly CatalogueItem[], model: EmbeddingModel = 1): FixedQueries {
@@ -67,10 +70,10 @@ class TrackedTopK {
     if (this.#log.count === this.#changes) return true;
     const changes = this.#log.since(this.#changes);
     if (changes === undefined) return false;
-    const shown = changes.map(({ id, before, after }) => {
+    const displayedChanges = changes.map(({ id, before, after }) => {
       return { id, before: before && this.#asShown(before), after: after && this.#asShown(after) };
     });
-    this.lists.follow(shown, this.#items);
+    this.lists.follow(displayedChanges, this.#items);
     this.#changes = this.#log.count;
     return true;
   }
@@ -88,20 +91,23 @@ interface ReplicaProbeResult {
   recall: number;
 }
 
-/** Number of the first `k` items of `truth` that are among the first `k` of `found`, in the same or a newer version. */
-function hitsAmong(state: GroundTruth, truth: readonly Item[], found: readonly Item[], k: number): number {
+/**
+ * Number of the first `k` items of `expected` that are among the first `k` of `results`, in the same or a newer
+ * version.
+ */
+function hitsAmong(state: GroundTruth, expected: readonly Item[], results: readonly Item[], k: number): number {
   let hits = 0;
-  for (let at = 0; at < k; at += 1) {
-    const item = truth[at];
-    if (item !== undefined && isAmong(state, item, found, k)) hits += 1;
+  for (let index = 0; index < k; index += 1) {
+    const item = expected[index];
+    if (item !== undefined && isAmong(state, item, results, k)) hits += 1;
   }
   return hits;
 }
 
-function isAmong(state: GroundTruth, { id, version }: Item, found: readonly Item[], k: number): boolean {
-  for (let at = 0; at < k; at += 1) {
-    const there = found[at];
-    if (there?.id === id) return compareToCurrentTruth(state, id, there.version, version) >= 0;
+function isAmong(state: GroundTruth, { id, version }: Item, results: readonly Item[], k: number): boolean {
+  for (let index = 0; index < k; index += 1) {
+    const result = results[index];
+    if (result?.id === id) return compareToCurrentTruth(state, id, result.version, version) >= 0;
   }
   return false;
 }
@@ -115,22 +121,22 @@ class Probe {
   readonly k: number;
   readonly model: EmbeddingModel;
   readonly #mirrorOf: typeof tryMirrorOf;
-  #truth: TrackedTopK;
-  readonly #asked: (ReplicaProbeResult | undefined)[] = [];
+  #expectedTopK: TrackedTopK;
+  readonly #probeResults: (ReplicaProbeResult | undefined)[] = [];
 
   constructor({ workload, config }: ClusterView, truth: GroundTruth, items: ProbedItems) {
     this.#mirrorOf = items === "applied" ? tryMirrorOf : trySearchableMirrorOf;
     this.model = modelInUse(workload, config.workload.clients);
     this.#queries = queriesFor(workload.catalogue, this.model);
     this.k = config.workload.k;
-    this.#truth = this.#ofTruth(truth);
+    this.#expectedTopK = this.#ofTruth(truth);
   }
 
   /** Recall by slot, as {@link recallNow} returns it. */
   ask({ members }: ClusterView, truth: GroundTruth): readonly number[] {
-    if (!this.#truth.follow()) this.#truth = this.#ofTruth(truth);
+    if (!this.#expectedTopK.follow()) this.#expectedTopK = this.#ofTruth(truth);
     const recall = members.map((member, slot) => this.#askOne(member, slot, truth));
-    this.#truth.lists.untouch();
+    this.#expectedTopK.lists.untouch();
     return recall;
   }
 
@@ -149,42 +155,50 @@ class Probe {
   #askOne(member: Member, slot: number, truth: GroundTruth): number {
     const mirror = this.#mirrorOf(member);
     if (mirror === undefined) {
-      this.#asked[slot] = undefined;
+      this.#probeResults[slot] = undefined;
       return Number.NaN;
     }
-    const known = this.#asked[slot];
-    const asked = known?.mirror === mirror && known.followed.follow() ? known : this.#newlyAsked(mirror);
-    this.#asked[slot] = asked;
-    const found = asked.followed.lists;
-    if (this.#truth.lists.isTouched || found.isTouched || asked.lacking.includes(1)) {
-      asked.recall = this.#recall(asked, member, truth);
+    const cached = this.#probeResults[slot];
+    const probeResult = cached?.mirror === mirror && cached.followed.follow() ? cached : this.#newlyAsked(mirror);
+    this.#probeResults[slot] = probeResult;
+    const replicaLists = probeResult.followed.lists;
+    if (this.#expectedTopK.lists.isTouched || replicaLists.isTouched || probeResult.lacking.includes(1)) {
+      probeResult.recall = this.#recall(probeResult, member, truth);
     }
-    found.untouch();
-    return asked.recall;
+    replicaLists.untouch();
+    return probeResult.recall;
   }
 
   /** Recall over all queries. Only queries whose nearest items may have changed are counted again. */
-  #recall(asked: ReplicaProbeResult, member: Member, acknowledged: GroundTruth): number {
-    const truth = this.#truth.lists;
-    const found = asked.followed.lists;
-    const { hits, lacking } = asked;
-    let [sought, sum] = [0, 0];
+  #recall(probeResult: ReplicaProbeResult, member: Member, acknowledged: GroundTruth): number {
+    const expectedLists = this.#expectedTopK.lists;
+    const replicaLists = probeResult.followed.lists;
+    const { hits, lacking } = probeResult;
+    let [expectedTotal, sum] = [0, 0];
     for (let query = 0; query < hits.length; query += 1) {
-      const best = truth.nearest(query);
-      const wanted = Math.min(this.k, best.length);
-      if (truth.touched[query] === 1 || found.touched[query] === 1 || lacking[query] === 1) {
-        const answered = hitsAmong(acknowledged, best, found.nearest(query), this.k);
-        lacking[query] = Number(answered < wanted);
-        hits[query] = answered < wanted ? answered + this.#unconfirmed(query, asked, member, acknowledged) : answered;
+      const expected = expectedLists.nearest(query);
+      const expectedCount = Math.min(this.k, expected.length);
+      if (expectedLists.touched[query] === 1 || replicaLists.touched[query] === 1 || lacking[query] === 1) {
+        const hitCount = hitsAmong(acknowledged, expected, replicaLists.nearest(query), this.k);
+        lacking[query] = Number(hitCount < expectedCount);
+        hits[query] =
+          hitCount < expectedCount
+            ? hitCount + this.#countUnconfirmed(query, probeResult, member, acknowledged)
+            : hitCount;
       }
-      sought += wanted;
+      expectedTotal += expectedCount;
       sum += hits[query] ?? 0;
     }
-    return sought === 0 ? 1 : sum / sought;
+    return expectedTotal === 0 ? 1 : sum / expectedTotal;
   }
 
   /** Number of acknowledged items that a replica lacks only because of newer writes. */
-  #unconfirmed(query: number, { mirror, followed }: ReplicaProbeResult, { disk }: Member, truth: GroundTruth): number {
+  #countUnconfirmed(
+    query: number,
+    { mirror, followed }: ReplicaProbeResult,
+    { disk }: Member,
+    truth: GroundTruth,
+  ): number {
     const neighboursIn = (lists: IncrementalTopK): readonly Neighbour[] =>
       lists
         .nearest(query)
@@ -193,7 +207,7 @@ class Probe {
           return { id, version, score: this.#queries.scoresOf(embedding)[query] ?? 0 };
         });
     return displacedByNewerWrites({
-      best: neighboursIn(this.#truth.lists),
+      best: neighboursIn(this.#expectedTopK.lists),
       k: this.k,
       neighbours: neighboursIn(followed.lists),
       isUnconfirmed: (neighbour) => isNewerThanTruth(truth, neighbour),
@@ -202,9 +216,9 @@ class Probe {
   }
 
   #newlyAsked(mirror: ReplicaMirror): ReplicaProbeResult {
-    const followed = new TrackedTopK(this.#queries, this.k, mirror.changes, () => mirror.items.values());
+    const tracked = new TrackedTopK(this.#queries, this.k, mirror.changes, () => mirror.items.values());
     const { count } = this.#queries;
-    return { mirror, followed, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };
+    return { mirror, followed: tracked, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };
   }
 }
 

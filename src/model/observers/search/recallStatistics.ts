@@ -29,24 +29,24 @@ interface RecallReport extends RecallSummary {
 class Tally {
   #count = 0;
   #sum = 0;
-  #least = Number.POSITIVE_INFINITY;
+  #minimum = Number.POSITIVE_INFINITY;
 
   note(recall: number): void {
     this.#count += 1;
     this.#sum += recall;
-    this.#least = Math.min(this.#least, recall);
+    this.#minimum = Math.min(this.#minimum, recall);
   }
 
   summary(): RecallSummary {
     if (this.#count === 0) return { mean: null, least: null };
-    return { mean: this.#sum / this.#count, least: this.#least };
+    return { mean: this.#sum / this.#count, least: this.#minimum };
   }
 }
 
 /** Observes a run from now on. Throws if a replica's store differs from its log, since its recall is then unknown. */
 export class RecallProbe {
   readonly #state: ClusterState;
-  readonly #all = new Tally();
+  readonly #overall = new Tally();
   readonly #ifRefreshed: Tally | undefined;
   readonly #replicas: Tally[] = [];
   /** Lowest recall of the last virtual second; null before the first second, and while no replica is live. */
@@ -62,17 +62,17 @@ export class RecallProbe {
       this.latest = null;
       const { truth } = monitorOf(this.#state);
       const sample = recallNow(this.#state, truth);
-      const refreshed = this.#ifRefreshed === undefined ? sample : recallNow(this.#state, truth, "applied");
-      for (const { id } of [sample, refreshed].flatMap((one) => replicasThatDiffer(this.#state, one))) {
-        const when = `at ${toSeconds(at)} s, seed ${this.#state.config.seed}`;
-        throw new InvariantError(`the data on ${nameOf(id)} differs from its log (${when}): its recall is unknown`);
+      const refreshedSample = this.#ifRefreshed === undefined ? sample : recallNow(this.#state, truth, "applied");
+      for (const { id } of [sample, refreshedSample].flatMap((recalls) => replicasThatDiffer(this.#state, recalls))) {
+        const whenText = `at ${toSeconds(at)} s, seed ${this.#state.config.seed}`;
+        throw new InvariantError(`the data on ${nameOf(id)} differs from its log (${whenText}): its recall is unknown`);
       }
       for (const [slot, recall] of sample.entries()) {
         // Only voters answer searches.
         if (Number.isNaN(recall) || membershipOf(this.#state, replicaId(slot + 1)) !== "voter") continue;
         this.latest = Math.min(this.latest ?? 1, recall);
-        this.#all.note(recall);
-        this.#ifRefreshed?.note(refreshed[slot] ?? recall);
+        this.#overall.note(recall);
+        this.#ifRefreshed?.note(refreshedSample[slot] ?? recall);
         this.#replicas[slot] ??= new Tally();
         this.#replicas[slot].note(recall);
       }
@@ -80,7 +80,7 @@ export class RecallProbe {
   };
 
   summary(): RecallSummary {
-    return this.#all.summary();
+    return this.#overall.summary();
   }
 
   report(): RecallReport {
@@ -88,7 +88,7 @@ export class RecallProbe {
     return {
       k: config.workload.k,
       queries: probeQueries(this.#state),
-      ...this.#all.summary(),
+      ...this.#overall.summary(),
       ...(this.#ifRefreshed && { ifRefreshed: this.#ifRefreshed.summary() }),
       replicas: Object.fromEntries(
         members.map(({ id }, slot) => [nameOf(id), this.#replicas[slot]?.summary() ?? { mean: null, least: null }]),

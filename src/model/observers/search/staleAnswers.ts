@@ -22,11 +22,13 @@ export interface TruthAtRequest extends Pick<ItemTruth, "version" | "outdatedAt"
 
 /** The newest acknowledged version of an item now, which may be the initial one; undefined if there is none. */
 export function truthNow({ truth, peers }: GroundTruth, id: string): TruthAtRequest | undefined {
-  const known = truth.get(id);
-  if (known === undefined) return undefined;
-  const { version, item, outdatedAt } = known;
-  const stood = { version, deleted: item === undefined, outdatedAt };
-  return peers === undefined ? stood : { ...stood, isDeleting: explainsAbsence(newestOpenDelete(peers, id), version) };
+  const latest = truth.get(id);
+  if (latest === undefined) return undefined;
+  const { version, item, outdatedAt } = latest;
+  const truthAtRequest = { version, deleted: item === undefined, outdatedAt };
+  return peers === undefined
+    ? truthAtRequest
+    : { ...truthAtRequest, isDeleting: explainsAbsence(newestOpenDelete(peers, id), version) };
 }
 
 /** Data that tells which writes a replica had applied when it gave an answer. */
@@ -97,76 +99,86 @@ function presenceWhenAnswered(
 
 /** Judges an answer to a search, in a cluster with these settings. `neighbours` are the items found, best first. */
 export function checkSearch(
-  known: AnswererState,
+  answerer: AnswererState,
   cluster: ClusterConfig,
   { best, k, standing }: ExpectedAnswer,
   neighbours: readonly Neighbour[],
-  by: AnswerSource,
+  source: AnswerSource,
 ): JudgedAnswer {
-  const { truth } = known;
-  const found = new Map(neighbours.map((neighbour) => [neighbour.id, neighbour]));
+  const { truth } = answerer;
+  const resultById = new Map(neighbours.map((neighbour) => [neighbour.id, neighbour]));
   const isFound = ({ id, version }: Neighbour) => {
-    const there = found.get(id);
-    return there !== undefined && compareToTruth(truth, id, there.version, standing(id) ?? { version }) >= 0;
+    const result = resultById.get(id);
+    return result !== undefined && compareToTruth(truth, id, result.version, standing(id) ?? { version }) >= 0;
   };
-  const old = neighbours.filter(({ id, version }) => {
-    const stood = standing(id);
-    return stood !== undefined && compareToTruth(truth, id, version, stood) < 0;
+  const outdatedResults = neighbours.filter(({ id, version }) => {
+    const truthAtRequest = standing(id);
+    return truthAtRequest !== undefined && compareToTruth(truth, id, version, truthAtRequest) < 0;
   });
   const isUnconfirmed = ({ id, version }: Neighbour) => {
-    const stood = standing(id);
-    return stood === undefined ? !isInitialVersion(version) : compareToTruth(truth, id, version, stood) > 0;
+    const truthAtRequest = standing(id);
+    return truthAtRequest === undefined
+      ? !isInitialVersion(version)
+      : compareToTruth(truth, id, version, truthAtRequest) > 0;
   };
-  const held = (item: Neighbour) => presenceWhenAnswered(known, by, item);
+  const presenceOf = (item: Neighbour) => presenceWhenAnswered(answerer, source, item);
   const hits = best.filter(isFound).length;
-  const excused =
-    hits === best.length ? 0 : displacedByNewerWrites({ best, k, neighbours, isUnconfirmed, held }).length;
-  const absent = best.filter((item) => !found.has(item.id) && hasPlaceFor(neighbours, k, item));
+  const excusedCount =
+    hits === best.length ? 0 : displacedByNewerWrites({ best, k, neighbours, isUnconfirmed, held: presenceOf }).length;
+  const absentItems = best.filter((item) => !resultById.has(item.id) && hasPlaceFor(neighbours, k, item));
   // An exact search finds every item that has a place in the answer. That includes a search during a rebuild of the
   // index, whose answer therefore has no skipped item either.
-  const isApproximate = indexSettingsOf(cluster, by.answeredBy) !== undefined;
+  const isApproximate = indexSettingsOf(cluster, source.answeredBy) !== undefined;
   // While two embedding models are in use, a search passes over the items of the other model, though they are there.
   const passesOver: VersionPresence = truth.peers !== undefined && truth.isMixed ? "lacking" : "held";
-  const isSkipped = (item: Neighbour) => (isApproximate || truth.isMixed) && held(item) === passesOver;
-  const missing = absent.filter((item) => held(item) !== "ahead" && !isSkipped(item));
+  const isSkipped = (item: Neighbour) => (isApproximate || truth.isMixed) && presenceOf(item) === passesOver;
+  const missing = absentItems.filter((item) => presenceOf(item) !== "ahead" && !isSkipped(item));
   return {
-    recall: best.length === 0 ? 1 : (hits + excused) / best.length,
-    outdated: old.filter(({ id }) => standing(id)?.deleted === false),
-    ghosts: old.filter(({ id }) => standing(id)?.deleted === true),
+    recall: best.length === 0 ? 1 : (hits + excusedCount) / best.length,
+    outdated: outdatedResults.filter(({ id }) => standing(id)?.deleted === false),
+    ghosts: outdatedResults.filter(({ id }) => standing(id)?.deleted === true),
     missing,
-    skipped: absent.filter(isSkipped),
-    unsearchable: [...old, ...missing].filter((item) => awaitedRefresh(truth, by, (standing(item.id) ?? item).version)),
+    skipped: absentItems.filter(isSkipped),
+    unsearchable: [...outdatedResults, ...missing].filter((item) =>
+      awaitedRefresh(truth, source, (standing(item.id) ?? item).version),
+    ),
   };
 }
 
 /** True if an answer without any version may be correct, because the item's tombstone may have expired. */
 export function isForgotten(
-  peers: LeaderlessTruth,
+  leaderlessTruth: LeaderlessTruth,
   id: string,
   { isDeleting, version }: TruthAtRequest,
-  shown: Version,
+  returnedVersion: Version,
 ): boolean {
-  return shown.stamp === undefined && (isDeleting === true || explainsAbsence(newestOpenDelete(peers, id), version));
+  return (
+    returnedVersion.stamp === undefined &&
+    (isDeleting === true || explainsAbsence(newestOpenDelete(leaderlessTruth, id), version))
+  );
 }
 
-/** True for a stale answer to a read of the item `id`, which had the newest acknowledged version `stood` when asked. */
+/**
+ * True for a stale answer to a read of the item `id`, which had the newest acknowledged version `truthAtRequest` when
+ * asked.
+ */
 export function isStaleRead(
   { truth }: AnswererState,
   id: string,
-  stood: TruthAtRequest | undefined,
+  truthAtRequest: TruthAtRequest | undefined,
   { item, siblings = [] }: Extract<StoreAnswer, { kind: "item" }>,
   { appliedTo }: AnswerSource,
 ): boolean {
-  if (stood === undefined) return false;
+  if (truthAtRequest === undefined) return false;
   // If several versions are shown, one of them has to be right.
   if (item !== undefined)
-    return [item, ...siblings].every(({ version }) => compareToTruth(truth, id, version, stood) < 0);
+    return [item, ...siblings].every(({ version }) => compareToTruth(truth, id, version, truthAtRequest) < 0);
   if (truth.peers !== undefined) {
     return (
-      !stood.deleted &&
-      !isForgotten(truth.peers, id, stood, appliedTo) &&
-      compareToTruth(truth, id, appliedTo, stood) < 0
+      !truthAtRequest.deleted &&
+      !isForgotten(truth.peers, id, truthAtRequest, appliedTo) &&
+      compareToTruth(truth, id, appliedTo, truthAtRequest) < 0
     );
   }
-  return !stood.deleted && !isReplacedBy(truth, id, stood.version, appliedTo);
+  return !truthAtRequest.deleted && !isReplacedBy(truth, id, truthAtRequest.version, appliedTo);
 }

@@ -23,8 +23,8 @@ export function listUnsearchableIds(member: Member, { truth }: GroundTruth): rea
   return listUnsearchableEntries(member).flatMap((entry) => {
     if (!isWrite(entry.operation)) return [];
     const { id, kind } = entry.operation;
-    const known = truth.get(id);
-    if (known === undefined || compareVersions(known.version, versionOf(entry)) !== 0) return [];
+    const latest = truth.get(id);
+    if (latest === undefined || compareVersions(latest.version, versionOf(entry)) !== 0) return [];
     // Deleting an item that never became searchable changes no result.
     return kind === "delete" && trySearchableMirrorOf(member)?.items.has(id) !== true ? [] : [id];
   });

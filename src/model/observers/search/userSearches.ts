@@ -95,22 +95,22 @@ function findVersion(items: readonly (Item | undefined)[], { id, version }: Neig
   return items.find((item) => item?.id === id && compareVersions(item.version, version) === 0);
 }
 
-function findOnDisk(disk: Disk, found: Neighbour): Item | undefined {
+function findOnDisk(disk: Disk, neighbour: Neighbour): Item | undefined {
   const { peerDisk, snapshot } = disk;
-  const entry = entryAt(disk, found.version.logIndex);
-  const written = peerDisk
-    ? visibleItems(peerDisk.versions.get(found.id) ?? [], peerDisk.rule)
+  const entry = entryAt(disk, neighbour.version.logIndex);
+  const writtenItems = peerDisk
+    ? visibleItems(peerDisk.versions.get(neighbour.id) ?? [], peerDisk.rule)
     : [entry && itemOf(entry)];
-  return findVersion(written, found) ?? findVersion(snapshot.items, found);
+  return findVersion(writtenItems, neighbour) ?? findVersion(snapshot.items, neighbour);
 }
 
 /** Call this when the reply leaves: by its arrival, a write or a snapshot may have replaced these versions. */
 function keepReturnedItems({ members }: ClusterView, { items }: UserSearchState, answer: ClientAnswer): void {
   if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
   const sources = [...members.filter(({ id }) => id === answer.answeredBy), ...members];
-  for (const found of answer.answer.neighbours) {
+  for (const neighbour of answer.answer.neighbours) {
     let item: Item | undefined;
-    for (const { disk } of sources) item ??= findOnDisk(disk, found);
+    for (const { disk } of sources) item ??= findOnDisk(disk, neighbour);
     if (item !== undefined) items.unshift(item);
   }
 }
@@ -120,8 +120,9 @@ function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId
   if (message.kind === "readProbe" && isOpen && matchesQuery(search, message.question)) {
     search.coordinator = id;
     search.readId = message.readId;
-    const own = cluster.members.find((member) => member.id === id);
-    if (own !== undefined) addPart(search, { replicaId: id, logEnd: logEnd(own.disk), applied: undefined });
+    const localMember = cluster.members.find((member) => member.id === id);
+    if (localMember !== undefined)
+      addPart(search, { replicaId: id, logEnd: logEnd(localMember.disk), applied: undefined });
   } else if (message.kind === "readWait" && search.coordinator === id && search.readId === message.readId) {
     search.waitedFor = message.target;
   } else if (message.kind === "clientReply" && message.requestId === search.attemptId) {
@@ -148,7 +149,7 @@ export function trackSearchAtReplica(
 }
 
 function recordAnswer(
-  known: AnswererState,
+  answerer: AnswererState,
   cluster: ClusterView,
   search: UserSearchState,
   message: Message,
@@ -157,30 +158,30 @@ function recordAnswer(
   if (message.kind !== "clientReply" || message.requestId !== search.attemptId) return;
   const { answer } = message;
   if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
-  const { truth } = known;
+  const { truth } = answerer;
   const { neighbours } = answer.answer;
   search.outcome = neighbours.length === 0 ? "empty" : "answered";
   search.answeredBy = answer.answeredBy;
   search.appliedTo = answer.appliedTo;
   search.latency = between(search.askedAt, at);
   const { best, k, stood } = search;
-  const standing = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(truth, id));
-  const judged = checkSearch(known, cluster.config.cluster, { best, k, standing }, neighbours, answer);
-  const named = (found: Neighbour, fault: UserSearchHit["fault"]) => ({
-    id: found.id,
-    name: nameIn(truth, cluster, found.id),
-    score: found.score,
-    item: findVersion(search.items, found),
-    now: fault === "outdated" ? truth.truth.get(found.id)?.item?.payload : undefined,
+  const truthOf = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(truth, id));
+  const judgement = checkSearch(answerer, cluster.config.cluster, { best, k, standing: truthOf }, neighbours, answer);
+  const toHit = (neighbour: Neighbour, fault: UserSearchHit["fault"]) => ({
+    id: neighbour.id,
+    name: nameIn(truth, cluster, neighbour.id),
+    score: neighbour.score,
+    item: findVersion(search.items, neighbour),
+    now: fault === "outdated" ? truth.truth.get(neighbour.id)?.item?.payload : undefined,
     fault,
-    ...(isFault(fault) && isLost(truth, search, found.id) ? { isLost: true as const } : {}),
-    ...(judged.unsearchable.includes(found) ? { isUnsearchable: true as const } : {}),
+    ...(isFault(fault) && isLost(truth, search, neighbour.id) ? { isLost: true as const } : {}),
+    ...(judgement.unsearchable.includes(neighbour) ? { isUnsearchable: true as const } : {}),
   });
-  search.recall = judged.recall;
-  search.neighbours = neighbours.map((found) => named(found, faultOf(judged, truth, found)));
+  search.recall = judgement.recall;
+  search.neighbours = neighbours.map((neighbour) => toHit(neighbour, faultOf(judgement, truth, neighbour)));
   search.missing = [
-    ...judged.missing.map((lacked) => named(lacked, "missing")),
-    ...judged.skipped.map((passed) => named(passed, "skipped")),
+    ...judgement.missing.map((neighbour) => toHit(neighbour, "missing")),
+    ...judgement.skipped.map((neighbour) => toHit(neighbour, "skipped")),
   ];
 }
 
@@ -204,14 +205,14 @@ export function preserveTruthForUserSearches({ searches, truth }: UserSearchTrac
 
 /** Follows one event of a client: the searches that it sends, and how they end. */
 export function trackSearchAtClient(
-  known: UserSearchTracking,
+  tracking: UserSearchTracking,
   cluster: ClusterView,
   id: ClientId,
   { at, input, effects }: ClientRecord,
 ): void {
-  for (const search of known.searches) {
+  for (const search of tracking.searches) {
     if (search.clientId !== id || search.outcome !== "pending") continue;
-    if (input.kind === "message") recordAnswer(known, cluster, search, input.message, at);
+    if (input.kind === "message") recordAnswer(tracking, cluster, search, input.message, at);
     const isRetry =
       input.kind === "ask" && input.ask.kind === "read" && input.ask.firstAttempt?.requestId === search.requestId;
     for (const effect of effects) followClientEffect(search, effect, isRetry);
@@ -236,16 +237,16 @@ function followClientEffect(search: UserSearchState, effect: ClientEffect, isRet
 
 /** Name of an item, from its newest acknowledged version or else from the initial data. */
 function nameIn({ truth }: GroundTruth, { workload }: ClusterView, id: string): string {
-  const known = truth.get(id)?.item;
-  const payload = known?.payload ?? workload.catalogue.find((item) => item.id === id)?.drafts[0]?.payload;
+  const latestItem = truth.get(id)?.item;
+  const payload = latestItem?.payload ?? workload.catalogue.find((item) => item.id === id)?.drafts[0]?.payload;
   return payload?.name ?? id;
 }
 
-function faultOf(judged: JudgedAnswer, truth: GroundTruth, found: Neighbour): UserSearchHit["fault"] {
-  const isIt = ({ id }: Neighbour) => id === found.id;
-  if (judged.ghosts.some(isIt)) return "ghost";
-  if (judged.outdated.some(isIt)) return "outdated";
-  return isNewerThanTruth(truth, found) ? "unconfirmed" : undefined;
+function faultOf(judgement: JudgedAnswer, truth: GroundTruth, neighbour: Neighbour): UserSearchHit["fault"] {
+  const isIt = ({ id }: Neighbour) => id === neighbour.id;
+  if (judgement.ghosts.some(isIt)) return "ghost";
+  if (judgement.outdated.some(isIt)) return "outdated";
+  return isNewerThanTruth(truth, neighbour) ? "unconfirmed" : undefined;
 }
 
 /** The searches as a frame shows them, newest first. */

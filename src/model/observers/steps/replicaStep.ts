@@ -47,11 +47,13 @@ export function toStepMessage(peer: Address, message: Message): StepMessage {
 
 function countEntry(leader: ReplicaState, before: ReplicaNote): CountedEntry | undefined {
   const { id, peers, commitIndex, log } = leader;
-  const confirmer = peers.find((peer) => peer.matchIndex > (before.matchIndexes.get(peer.id) ?? peer.matchIndex));
+  const confirmer = peers.find(
+    (follower) => follower.matchIndex > (before.matchIndexes.get(follower.id) ?? follower.matchIndex),
+  );
   const index = commitIndex > before.state.commitIndex ? commitIndex : confirmer?.matchIndex;
   if (index === undefined) return undefined;
-  const copies = [{ id, matchIndex: storedIndex(leader) }, ...peers];
-  const holders: ReplicaId[] = copies.filter(({ matchIndex }) => matchIndex >= index).map((copy) => copy.id);
+  const progress = [{ id, matchIndex: storedIndex(leader) }, ...peers];
+  const holders: ReplicaId[] = progress.filter(({ matchIndex }) => matchIndex >= index).map((replica) => replica.id);
   return { index, term: termAt(log, index), holders: holders.sort((a, b) => a - b) };
 }
 
@@ -89,14 +91,15 @@ export function examineReplica(
   const received = input?.kind === "message" ? toStepMessage(input.from, input.message) : undefined;
   if (replica.inbox.length > before.inboxDepth || reports.includes("inboxFull"))
     return { received, queued: replica.conditions.paused ? "paused" : "busy" };
-  const held = replica.deferred
-    .flatMap((work) => (before.deferred.some((old) => old.effects === work.effects) ? [] : work.effects))
+  const deferredMessages = replica.deferred
+    .flatMap((work) => (before.deferred.some((previous) => previous.effects === work.effects) ? [] : work.effects))
     .flatMap((effect) => (effect.kind === "send" ? toStepMessage(effect.to, effect.message) : []));
-  if (hasLog(replica)) return { timer, received, held, log: examineLog(replica, before, record, received) };
+  if (hasLog(replica))
+    return { timer, received, held: deferredMessages, log: examineLog(replica, before, record, received) };
   const stored = effects.flatMap((effect) =>
     effect.kind === "persist" && effect.change.kind === "versions" && effect.change.held.length > 0
       ? effect.change.id
       : [],
   );
-  return { timer, received, held, storedItems: new Set(stored).size };
+  return { timer, received, held: deferredMessages, storedItems: new Set(stored).size };
 }

@@ -68,9 +68,9 @@ export class StepTracer {
   readonly #scope: ClusterScope;
   readonly #steps: ClusterStep[] = [];
   /** The latest event. Observers are called before its effects, so it is judged only when the next one begins. */
-  #open: OpenStep | undefined;
+  #openStep: OpenStep | undefined;
   /** The message that caused the latest event. */
-  #flight: InFlightMessage | undefined;
+  #causingMessage: InFlightMessage | undefined;
 
   constructor({ clusters }: Run, scope: ClusterScope) {
     this.#scope = scope;
@@ -80,17 +80,17 @@ export class StepTracer {
 
   /** The steps so far. Call this only between events. */
   read(): readonly ClusterStep[] {
-    const open = this.#open;
-    this.#open = undefined;
-    if (open !== undefined && this.#isStep(open)) this.#steps.push(open);
+    const openStep = this.#openStep;
+    this.#openStep = undefined;
+    if (openStep !== undefined && this.#isStep(openStep)) this.#steps.push(openStep);
     return this.#steps;
   }
 
   #isStep(step: ClusterStep): boolean {
     const { commanded, shard, flight } = this.#scope;
-    if (flight !== undefined && flight === this.#flight?.id) return true;
+    if (flight !== undefined && flight === this.#causingMessage?.id) return true;
     if (commanded === undefined)
-      return changesPicture(step, shard === undefined, this.#flight?.arrivedAt !== undefined);
+      return changesPicture(step, shard === undefined, this.#causingMessage?.arrivedAt !== undefined);
     const hasEffect = step.queued !== undefined || step.facts.length > 0 || step.log?.hasResetTimer === true;
     return step.actor === commanded && step.received === undefined && step.timer === undefined && hasEffect;
   }
@@ -101,16 +101,16 @@ export class StepTracer {
       this.read();
       const position = { shard, at: state.now, event: state.counters.eventsProcessed, isFault: actor === undefined };
       const received = flight && toStepMessage(flight.from, flight.message);
-      this.#flight = flight;
-      this.#open = { ...position, actor, received, ...details, sent: [], facts: [] };
-      return this.#open;
+      this.#causingMessage = flight;
+      this.#openStep = { ...position, actor, received, ...details, sent: [], facts: [] };
+      return this.#openStep;
     };
     const findOpen = (): OpenStep | undefined =>
-      this.#open?.shard === shard && this.#open.at === state.now ? this.#open : undefined;
+      this.#openStep?.shard === shard && this.#openStep.at === state.now ? this.#openStep : undefined;
     const noteMessage = (flight: InFlightMessage): void => {
-      const open = findOpen();
-      if (open?.actor === flight.from && flight.sentAt >= open.at)
-        open.sent.push({ ...toStepMessage(flight.to, flight.message), obstacle: findObstacle(state, flight) });
+      const openStep = findOpen();
+      if (openStep?.actor === flight.from && flight.sentAt >= openStep.at)
+        openStep.sent.push({ ...toStepMessage(flight.to, flight.message), obstacle: findObstacle(state, flight) });
     };
     addObserver(state, {
       replica: (id: ReplicaId, record, flight) => {

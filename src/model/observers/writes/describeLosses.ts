@@ -24,12 +24,12 @@ function namesOf(slots: readonly number[]): string {
 /** A sentence like "5 acknowledged writes are gone: only r1 had them."; empty without losses. */
 export function describeLostWrites({ count, removed, holders, isOver, replicas }: LossSummary): string {
   if (count === 0) return "";
-  const one = removed === undefined ? "1 acknowledged write" : `The deletion of ${removed}`;
-  const things = count === 1 ? `${one} is` : `${countWords(count)} acknowledged writes are`;
-  const gone = `${things} ${isOver ? "lost" : "about to be lost"}`;
-  const them = count === 1 ? "it" : "them";
+  const singularSubject = removed === undefined ? "1 acknowledged write" : `The deletion of ${removed}`;
+  const subject = count === 1 ? `${singularSubject} is` : `${countWords(count)} acknowledged writes are`;
+  const lossText = `${subject} ${isOver ? "lost" : "about to be lost"}`;
+  const pronoun = count === 1 ? "it" : "them";
   const slots = [...holders].sort((a, b) => a - b);
-  if (slots.length === 0) return `${gone}.`;
-  if (slots.length === replicas) return `${gone}: every replica had ${count === 1 ? "it" : "some of them"}.`;
-  return `${gone}: only ${namesOf(slots)} had ${them}.`;
+  if (slots.length === 0) return `${lossText}.`;
+  if (slots.length === replicas) return `${lossText}: every replica had ${count === 1 ? "it" : "some of them"}.`;
+  return `${lossText}: only ${namesOf(slots)} had ${pronoun}.`;
 }

@@ -8,20 +8,22 @@ import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 /** Number of latest writes that are remembered for each item. An older version than theirs counts as replaced. */
 const MAX_LOGGED_WRITES_PER_ITEM = 16;
 
-/** True if a log that ends with `end` has a newer write of the item `id` than `version`; with `byDelete`, a delete. */
+/**
+ * True if a log that ends with `end` has a newer write of the item `id` than `version`; with `isByDelete`, a delete.
+ */
 function isSuperseded(
   { logged, lineage }: GroundTruth,
   id: string,
   version: Version,
   end: Version,
-  byDelete: boolean,
+  isByDelete: boolean,
 ): boolean {
   const writes = logged.get(id) ?? [];
   const oldest = writes[0];
   if (oldest === undefined || compareVersions(end, version) <= 0) return false;
   if (writes.length >= MAX_LOGGED_WRITES_PER_ITEM && compareVersions(version, oldest) < 0) return true;
   return writes.some(
-    (write) => (write.deletes || !byDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
+    (write) => (write.deletes || !isByDelete) && compareVersions(write, version) > 0 && lineage.contains(end, write),
   );
 }
 
@@ -63,18 +65,18 @@ export function recordLogged({ logged }: GroundTruth, entries: readonly Entry[],
 }
 
 function insert(writes: LoggedWrite[], write: LoggedWrite, slot: number): void {
-  let place = writes.length;
-  for (; place > 0; place -= 1) {
-    const before = writes[place - 1];
-    const order = before === undefined ? -1 : compareVersions(before, write);
-    if (before !== undefined && order === 0) {
+  let insertIndex = writes.length;
+  for (; insertIndex > 0; insertIndex -= 1) {
+    const previous = writes[insertIndex - 1];
+    const comparison = previous === undefined ? -1 : compareVersions(previous, write);
+    if (previous !== undefined && comparison === 0) {
       // Copies of the run share the old object.
-      const { term, logIndex, deletes, by } = before;
-      if (!hasSlot(by, slot)) writes[place - 1] = { term, logIndex, deletes, by: by + write.by };
+      const { term, logIndex, deletes, by } = previous;
+      if (!hasSlot(by, slot)) writes[insertIndex - 1] = { term, logIndex, deletes, by: by + write.by };
       return;
     }
-    if (order < 0) break;
+    if (comparison < 0) break;
   }
-  writes.splice(place, 0, write);
+  writes.splice(insertIndex, 0, write);
   if (writes.length > MAX_LOGGED_WRITES_PER_ITEM) writes.shift();
 }

@@ -37,20 +37,20 @@ export function countSettledLosses(monitor: LossCounter, cluster: ClusterView): 
   recordRestoreOutcomes(monitor.receipts, monitor.discarded);
 }
 
-/** Counts the writes whose last copy was an orphaned entry that is not among the `kept` ones. */
+/** Counts the writes whose last copy was an orphaned entry that is not among `keptEntries`. */
 export function countOrphanedLosses(
   monitor: LossCounter,
   cluster: ClusterView,
   at: Micros,
-  kept: readonly OrphanedEntry[],
+  keptEntries: readonly OrphanedEntry[],
 ): void {
-  const lost = retainOrphanedEntries(monitor.truth, kept);
-  recordLostWrites(monitor, cluster, at, lost);
-  if (lost.length > 0) countSettledLosses(monitor, cluster);
+  const lostWrites = retainOrphanedEntries(monitor.truth, keptEntries);
+  recordLostWrites(monitor, cluster, at, lostWrites);
+  if (lostWrites.length > 0) countSettledLosses(monitor, cluster);
 }
 
-export function countLosses(monitor: LossCounter, lost: WriteTally): void {
-  monitor.lostTally = addTallies(monitor.lostTally, lost);
+export function countLosses(monitor: LossCounter, lostWrites: WriteTally): void {
+  monitor.lostTally = addTallies(monitor.lostTally, lostWrites);
 }
 
 /** Counts and reports the acknowledged writes that are now lost. */
@@ -58,9 +58,9 @@ export function recordLostWrites(
   monitor: LossCounter,
   cluster: ClusterView,
   at: Micros,
-  lost: readonly AcknowledgedWrite[],
+  lostWrites: readonly AcknowledgedWrite[],
 ): void {
-  for (const write of lost) {
+  for (const write of lostWrites) {
     // If the tombstone lasted for its whole grace period, a returning item is a resurrection and not a lost write.
     if (isAllowedResurrection(write, cluster, at)) {
       if (hasCheckers(monitor)) reportResurrection(monitor, cluster, at, write);

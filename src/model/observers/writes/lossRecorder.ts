@@ -54,7 +54,10 @@ interface Erasure {
 
 /** Follows one cluster or shard from its first event on. */
 export class LossRecorder {
-  readonly observer: Observer = { fact: (event) => this.#note(event), sent: (flight) => this.#noteMessage(flight) };
+  readonly observer: Observer = {
+    fact: (event) => this.#observeEvent(event),
+    sent: (flight) => this.#noteMessage(flight),
+  };
   readonly #state: ClusterState;
   readonly #writes = new Map<string, RecordedWrite>();
   readonly #receipts = new Map<RequestId, Receipt>();
@@ -67,7 +70,7 @@ export class LossRecorder {
   #newestTerm = 0;
   #newestLeader: ReplicaId | undefined;
   /** Without a leader, only the monitor can tell which writes are lost. */
-  readonly #reported: LossGroup[] = [];
+  readonly #reportedLosses: LossGroup[] = [];
 
   constructor(state: ClusterState) {
     this.#state = state;
@@ -79,10 +82,17 @@ export class LossRecorder {
     const state = this.#state;
     const { count } = computeLosses(state, monitorOf(state));
     if (count === 0) return [];
-    const known = hasLeader(state.config.cluster) ? this.#listOverruled() : this.#reported;
-    const writes = count - countWrites(known);
-    const rest: LossGroup = { kind: "unknown", writes: writes < 0 ? count : writes, from: state.now, to: state.now };
-    return mergeLosses(writes < 0 ? [rest] : writes > 0 ? [...known, rest] : known);
+    const explainedLosses = hasLeader(state.config.cluster) ? this.#listOverruled() : this.#reportedLosses;
+    const writes = count - countWrites(explainedLosses);
+    const unexplainedLosses: LossGroup = {
+      kind: "unknown",
+      writes: writes < 0 ? count : writes,
+      from: state.now,
+      to: state.now,
+    };
+    return mergeLosses(
+      writes < 0 ? [unexplainedLosses] : writes > 0 ? [...explainedLosses, unexplainedLosses] : explainedLosses,
+    );
   }
 
   /** Tells why a write is lost, if it is. It does not know which writes were overwritten. */
@@ -105,10 +115,11 @@ export class LossRecorder {
   }
 
   #findErasure(since: Micros, replica?: ReplicaId): LossKind | undefined {
-    return this.#erasures.findLast((one) => one.at >= since && (replica ?? one.replica) === one.replica)?.kind;
+    return this.#erasures.findLast((erasure) => erasure.at >= since && (replica ?? erasure.replica) === erasure.replica)
+      ?.kind;
   }
 
-  #note(event: ClusterEvent): void {
+  #observeEvent(event: ClusterEvent): void {
     const { at, fact } = event;
     const { cluster } = this.#state.config;
     if (fact.kind === "writeAcknowledged") this.#noteReceipt(at, fact);
@@ -140,12 +151,20 @@ export class LossRecorder {
     const running = keepIfEqual(this.#lastRunning, listRunningReplicas(this.#state));
     this.#lastRunning = running;
     const leader = this.#leaders.get(version.term);
-    const reached =
+    const reachableIds =
       leader === undefined ? running : keepIfEqual(running, filterReachable(this.#state, leader, running));
-    const replaced = this.#handedOver.has(version.term) ? "forcedHandover" : "replacedLeader";
+    const lossKind = this.#handedOver.has(version.term) ? "forcedHandover" : "replacedLeader";
     // The current leader also acknowledges entries of earlier terms, when a client repeats its request.
-    const risk = version.term < this.#newestTerm && from !== this.#newestLeader ? replaced : undefined;
-    this.#writes.set(key, { version, sentAt: this.#state.now, leader, running, reached, risk, isGone: false });
+    const risk = version.term < this.#newestTerm && from !== this.#newestLeader ? lossKind : undefined;
+    this.#writes.set(key, {
+      version,
+      sentAt: this.#state.now,
+      leader,
+      running,
+      reached: reachableIds,
+      risk,
+      isGone: false,
+    });
   }
 
   /** A write that a new leader lacks will be rolled back, unless that leader fails in turn. */
@@ -174,11 +193,11 @@ export class LossRecorder {
   }
 
   /** The monitor reports the newest lost write of an item, and counts the older writes that are lost with it. */
-  #noteLeaderlessLoss(now: Micros, lost: { readonly requestId: RequestId; readonly to?: Version | undefined }): void {
-    const { at = now, askedAt = now } = this.#receipts.get(lost.requestId) ?? {};
-    const kind = lost.to === undefined ? (this.#findErasure(askedAt) ?? "unknown") : "overwritten";
-    const writes = monitorOf(this.#state).lostWrites - countWrites(this.#reported);
-    this.#reported.push({ kind, writes, from: at, to: at });
+  #noteLeaderlessLoss(now: Micros, loss: { readonly requestId: RequestId; readonly to?: Version | undefined }): void {
+    const { at = now, askedAt = now } = this.#receipts.get(loss.requestId) ?? {};
+    const kind = loss.to === undefined ? (this.#findErasure(askedAt) ?? "unknown") : "overwritten";
+    const writes = monitorOf(this.#state).lostWrites - countWrites(this.#reportedLosses);
+    this.#reportedLosses.push({ kind, writes, from: at, to: at });
   }
 }
 
@@ -194,11 +213,11 @@ function countWrites(groups: readonly LossGroup[]): number {
 /** One group for each kind, the largest first. */
 export function mergeLosses(groups: readonly LossGroup[]): readonly LossGroup[] {
   return groupBy(groups, ({ kind }) => kind)
-    .map((same) => ({
-      kind: same[0].kind,
-      writes: countWrites(same),
-      from: same.map(({ from }) => from).reduce(earlier),
-      to: same.map(({ to }) => to).reduce(later),
+    .map((group) => ({
+      kind: group[0].kind,
+      writes: countWrites(group),
+      from: group.map(({ from }) => from).reduce(earlier),
+      to: group.map(({ to }) => to).reduce(later),
     }))
     .sort((a, b) => b.writes - a.writes);
 }

@@ -25,18 +25,26 @@ export interface LossTracking {
 }
 
 /** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
-function doomedIn(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
+function listPendingLossesInLog(
+  truth: GroundTruth,
+  canSurvive: VersionTest,
+  member: Member,
+): readonly AcknowledgedWrite[] {
   const { entries } = member.disk;
   const lastSurvivor = entries.findLastIndex((entry) => canSurvive(versionOf(entry)));
-  const logged = entries
+  const loggedWrites = entries
     .slice(lastSurvivor + 1)
     .reverse()
     .flatMap(({ index, term }) => unsettledAt(truth, index).find((write) => write.version.term === term) ?? []);
-  return lastSurvivor < 0 ? [...logged, ...doomedInSnapshot(truth, canSurvive, member)] : logged;
+  return lastSurvivor < 0 ? [...loggedWrites, ...listPendingLossesInSnapshot(truth, canSurvive, member)] : loggedWrites;
 }
 
 /** The doomed writes that `member` has only as part of its snapshot, newest first. */
-function doomedInSnapshot(truth: GroundTruth, canSurvive: VersionTest, member: Member): readonly AcknowledgedWrite[] {
+function listPendingLossesInSnapshot(
+  truth: GroundTruth,
+  canSurvive: VersionTest,
+  member: Member,
+): readonly AcknowledgedWrite[] {
   const { lastIncludedTerm: term, lastIncludedIndex: logIndex } = member.disk.snapshot;
   if (logIndex <= 0 || canSurvive({ term, logIndex })) return [];
   return unsettledWrites(truth)
@@ -51,7 +59,7 @@ export function doomedByReplica(
 ): readonly (readonly AcknowledgedWrite[])[] {
   if (truth.unsettled.size === 0) return cluster.members.map(() => []);
   const canSurvive = createSurvivalTest(cluster, truth);
-  return cluster.members.map((member) => doomedIn(truth, canSurvive, member));
+  return cluster.members.map((member) => listPendingLossesInLog(truth, canSurvive, member));
 }
 
 /**
@@ -73,15 +81,15 @@ export function dropLostSettledWrites(
     write.lost = true;
     newest.push(write);
   }
-  const older = tallyGroups((group) => dropSettledUnless(truth.settled[group], isKept));
-  return { newest, older };
+  const olderTally = tallyGroups((group) => dropSettledUnless(truth.settled[group], isKept));
+  return { newest, older: olderTally };
 }
 
 function tallySettledUnless({ settled }: GroundTruth, isKept: VersionTest): WriteTally {
   return tallyGroups((group) => countSettledUnless(settled[group], isKept));
 }
 
-function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTally {
+function tallySettledAtRisk(cluster: ClusterView, truth: GroundTruth): WriteTally {
   return truth.areSettledAtRisk ? tallySettledUnless(truth, createSurvivalTest(cluster, truth)) : NO_WRITES;
 }
 
@@ -113,37 +121,47 @@ export type LossLookup = (write: AcknowledgedWrite | undefined) => "atRisk" | "l
 
 export function createLossLookup(cluster: ClusterView, truth: GroundTruth): LossLookup {
   const byReplica = doomedByReplica(cluster, { truth });
-  const [doomed, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
+  const [writesAtRisk, pending] = [new Set(byReplica.flat()), new Set(listPendingLosses(cluster, byReplica))];
   return (write) => {
     if (write === undefined) return undefined;
     if (pending.has(write)) return "atRisk";
-    return write.lost || doomed.has(write) ? "lost" : undefined;
+    return write.lost || writesAtRisk.has(write) ? "lost" : undefined;
   };
 }
 
 /** The lost and doomed writes of a cluster. */
 export function computeLosses(
   cluster: ClusterView,
-  followed: LossTracking,
-  byReplica = doomedByReplica(cluster, followed),
+  tracking: LossTracking,
+  byReplica = doomedByReplica(cluster, tracking),
 ): Losses {
-  const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  const tally = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
-  return { doomed, pending: listPendingLosses(cluster, byReplica), ...addTallies(followed.lostTally, tally) };
+  const writesAtRisk = new Set(byReplica.flat().filter(({ lost }) => !lost));
+  const tally = tallyWrites([...writesAtRisk], tallySettledAtRisk(cluster, tracking.truth));
+  return {
+    doomed: writesAtRisk,
+    pending: listPendingLosses(cluster, byReplica),
+    ...addTallies(tracking.lostTally, tally),
+  };
 }
 
 /** The outcome of the newest user-issued write of each item, by the id of the item. */
 export function userWriteOutcomes(
   cluster: ClusterView,
-  followed: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
+  tracking: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
 ): ReadonlyMap<string, UserWriteOutcome> {
-  const { doomed, pending } = computeLosses(cluster, followed);
-  const gone = new Set([...doomed].map(({ requestId }) => requestId));
+  const { doomed, pending } = computeLosses(cluster, tracking);
+  const lostRequestIds = new Set([...doomed].map(({ requestId }) => requestId));
   const atRisk = new Set(pending.map(({ requestId }) => requestId));
   return new Map(
-    followed.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
+    tracking.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
       operation.id,
-      atRisk.has(requestId) ? "atRisk" : isLost || gone.has(requestId) ? "lost" : isDiscarded ? "discarded" : outcome,
+      atRisk.has(requestId)
+        ? "atRisk"
+        : isLost || lostRequestIds.has(requestId)
+          ? "lost"
+          : isDiscarded
+            ? "discarded"
+            : outcome,
     ]),
   );
 }
@@ -156,9 +174,9 @@ export function holdersOfAll(truth: GroundTruth, writes: Iterable<AcknowledgedWr
 }
 
 /** Number of acknowledged writes that are on no live replica, but not lost: they come back with their replicas. */
-export function missingWrites(cluster: ClusterView, followed: LossTracking, acknowledged: number): number {
-  const { truth } = followed;
-  const { count, doomed } = computeLosses(cluster, followed);
+export function missingWrites(cluster: ClusterView, tracking: LossTracking, acknowledged: number): number {
+  const { truth } = tracking;
+  const { count, doomed } = computeLosses(cluster, tracking);
   const live = cluster.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
   if (live.length === 0) return acknowledged - count;
   if (truth.peers !== undefined) {
@@ -169,11 +187,11 @@ export function missingWrites(cluster: ClusterView, followed: LossTracking, ackn
   const canSurvive = createSurvivalTest(cluster, truth);
   const isOnline: VersionTest = (version) =>
     canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
-  const settled = truth.areSettledAtRisk
-    ? tallySettledUnless(truth, isOnline).count - tallyDoomedSettled(cluster, truth).count
+  const settledCount = truth.areSettledAtRisk
+    ? tallySettledUnless(truth, isOnline).count - tallySettledAtRisk(cluster, truth).count
     : 0;
   return (
-    settled +
+    settledCount +
     unsettledWrites(truth).filter(
       (write) =>
         !write.lost &&

@@ -32,10 +32,10 @@ export function createModeAccount(mode: ReplicationMode): ModeAccount {
 }
 
 function beginPeriod({ periods, outcomes }: ModeAccount, from: Micros, mode: ReplicationMode): void {
-  const known = outcomes.get(mode) ?? { acknowledged: 0, failures: { ...NO_FAILURES } };
+  const modeOutcomes = outcomes.get(mode) ?? { acknowledged: 0, failures: { ...NO_FAILURES } };
   periods.push({ from, mode });
   outcomes.delete(mode);
-  outcomes.set(mode, known);
+  outcomes.set(mode, modeOutcomes);
 }
 
 function findModeAt({ periods }: ModeAccount, at: Micros): ReplicationMode {
@@ -92,17 +92,17 @@ export function buildModeCounts(
   losses: Losses,
   strandedWrites: readonly AcknowledgedWrite[],
 ): readonly ModeCounts[] {
-  const recovered = tallyEntries(discarded, discarded.recovered);
-  const doomed = tallyWrites([...losses.doomed]);
+  const recoveredTally = tallyEntries(discarded, discarded.recovered);
+  const atRiskTally = tallyWrites([...losses.doomed]);
   const pending = tallyWrites(losses.pending);
-  const stranded = tallyWrites(strandedWrites);
+  const strandedTally = tallyWrites(strandedWrites);
   return [...modes.outcomes].map(([mode, { acknowledged, failures }]) => ({
     mode,
     acknowledged,
     failures: { ...failures },
-    counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recovered[mode] },
-    doomedWrites: doomed[mode],
+    counters: { acknowledgedWritesLost: lostTally[mode], writesRecovered: recoveredTally[mode] },
+    doomedWrites: atRiskTally[mode],
     pendingLosses: pending[mode],
-    stranded: stranded[mode],
+    stranded: strandedTally[mode],
   }));
 }

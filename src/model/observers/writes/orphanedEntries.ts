@@ -38,9 +38,9 @@ function listEntries({ id, message }: InFlightMessage): readonly OrphanedEntry[]
 
 /** Notes the entries of a message that has reached a paused replica. */
 export function recordBufferedEntries({ inboxes }: OrphanTracking, member: Member, flight: InFlightMessage): void {
-  const known = inboxes.get(member.id);
+  const existing = inboxes.get(member.id);
   const { incarnation } = member;
-  const inbox = known?.incarnation === incarnation ? known : { incarnation, entries: [] };
+  const inbox = existing?.incarnation === incarnation ? existing : { incarnation, entries: [] };
   const newest = inbox.entries.at(-1);
   const added = listEntries(flight).filter((entry) => newest === undefined || compareVersions(entry, newest) > 0);
   if (added.length === 0 || inbox.entries.length >= INBOX_LIMIT) return;
@@ -79,6 +79,8 @@ export function listOrphanedEntries(
     if (!isReplica(to) || members[slotOf(to)]?.alive !== true) return [];
     return from === sender || knownFlights.has(id) ? listEntries(queued) : [];
   });
-  const buffered = members.flatMap((member) => (member.id === sender ? [] : listBufferedEntries(tracking, member)));
-  return [...inFlight, ...buffered.filter(({ flightId }) => sender !== undefined || knownFlights.has(flightId))];
+  const bufferedEntries = members.flatMap((member) =>
+    member.id === sender ? [] : listBufferedEntries(tracking, member),
+  );
+  return [...inFlight, ...bufferedEntries.filter(({ flightId }) => sender !== undefined || knownFlights.has(flightId))];
 }

@@ -16,17 +16,17 @@ export type VersionTest = (version: Version) => boolean;
 const MAX_TERMS = 2_000;
 const MAX_RANGES_PER_TERM = 20_000;
 
-export function addSettledWrite(settled: SettledWrites, { term, logIndex: index }: Version): void {
-  const ranges = settled.get(term) ?? [];
-  if (ranges.length === 0) settled.set(term, ranges);
-  if (settled.size > MAX_TERMS) settled.delete(settled.keys().next().value ?? term);
+export function addSettledWrite(settledWrites: SettledWrites, { term, logIndex: index }: Version): void {
+  const ranges = settledWrites.get(term) ?? [];
+  if (ranges.length === 0) settledWrites.set(term, ranges);
+  if (settledWrites.size > MAX_TERMS) settledWrites.delete(settledWrites.keys().next().value ?? term);
   addToRanges(ranges, index);
   if (ranges.length > MAX_RANGES_PER_TERM) ranges.shift();
 }
 
 /** Returns false if the write was not among the settled writes. */
-export function removeSettledWrite(settled: SettledWrites, { term, logIndex: index }: Version): boolean {
-  const ranges = settled.get(term) ?? [];
+export function removeSettledWrite(settledWrites: SettledWrites, { term, logIndex: index }: Version): boolean {
+  const ranges = settledWrites.get(term) ?? [];
   const position = ranges.findLastIndex(({ first }) => first <= index);
   const range = ranges[position];
   if (range === undefined || range.last < index) return false;
@@ -51,25 +51,25 @@ function findLastKept(term: Term, ranges: readonly IntegerRange[], isKept: Versi
 }
 
 /** Counts the settled writes that fail the test. */
-export function countSettledUnless(settled: SettledWrites, isKept: VersionTest): number {
+export function countSettledUnless(settledWrites: SettledWrites, isKept: VersionTest): number {
   let count = 0;
-  for (const [term, ranges] of settled) {
-    const kept = findLastKept(term, ranges, isKept);
-    for (const { first, last } of ranges) count += Math.max(0, last - Math.max(kept, first - 1));
+  for (const [term, ranges] of settledWrites) {
+    const lastKeptIndex = findLastKept(term, ranges, isKept);
+    for (const { first, last } of ranges) count += Math.max(0, last - Math.max(lastKeptIndex, first - 1));
   }
   return count;
 }
 
 /** Removes the settled writes that fail the test, and returns their number. */
-export function dropSettledUnless(settled: SettledWrites, isKept: VersionTest): number {
-  const count = countSettledUnless(settled, isKept);
+export function dropSettledUnless(settledWrites: SettledWrites, isKept: VersionTest): number {
+  const count = countSettledUnless(settledWrites, isKept);
   if (count === 0) return 0;
-  for (const [term, ranges] of settled) {
-    const kept = findLastKept(term, ranges, isKept);
-    const remaining = ranges.filter(({ first }) => first <= kept);
-    settled.set(
+  for (const [term, ranges] of settledWrites) {
+    const lastKeptIndex = findLastKept(term, ranges, isKept);
+    const remaining = ranges.filter(({ first }) => first <= lastKeptIndex);
+    settledWrites.set(
       term,
-      remaining.map(({ first, last }) => ({ first, last: Math.min(last, kept) })),
+      remaining.map(({ first, last }) => ({ first, last: Math.min(last, lastKeptIndex) })),
     );
   }
   return count;

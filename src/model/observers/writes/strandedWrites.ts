@@ -50,18 +50,19 @@ export function listStrandedWrites(
 ): readonly AcknowledgedWrite[] {
   if (truth.unsettled.size === 0 || !hasLeader(cluster.config.cluster)) return [];
   const leader = liveLeader(cluster);
-  const viable = findViableLeaders(cluster, truth, leader);
-  if (leader !== undefined && viable.includes(leader)) return [];
+  const viableLeaders = findViableLeaders(cluster, truth, leader);
+  if (leader !== undefined && viableLeaders.includes(leader)) return [];
   const contenders = findContenders(cluster, truth, leader);
   const members = listMembers(cluster, truth);
   const running = listRunningReplicas(cluster);
   return unsettledWrites(truth).filter((write) => {
     if (write.lost || doomed.has(write)) return false;
-    const rivals = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
-    const protects = (one: Member): boolean =>
-      viable.includes(one) || (running.includes(one.id) && filterReachable(cluster, one.id, rivals).length > 0);
+    const candidatesWithoutWrite = contenders.map(({ id }) => id).filter((id) => !isHeldBy(write, slotOf(id)));
+    const canPreserveWrite = (member: Member): boolean =>
+      viableLeaders.includes(member) ||
+      (running.includes(member.id) && filterReachable(cluster, member.id, candidatesWithoutWrite).length > 0);
     const holders = members.filter(createHolderTest(truth, write));
-    return rivals.length > 0 && holders.length > 0 && !holders.some(protects);
+    return candidatesWithoutWrite.length > 0 && holders.length > 0 && !holders.some(canPreserveWrite);
   });
 }
 

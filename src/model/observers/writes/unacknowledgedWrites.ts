@@ -37,23 +37,23 @@ export function displacedByNewerWrites({
   isUnconfirmed,
   held,
 }: AnswerWithTruth): readonly Neighbour[] {
-  const answered = new Set(neighbours.map(({ id }) => id));
-  const newer = neighbours.filter(isUnconfirmed);
-  const found: Neighbour[] = [];
+  const answeredIds = new Set(neighbours.map(({ id }) => id));
+  const unconfirmedResults = neighbours.filter(isUnconfirmed);
+  const displacedItems: Neighbour[] = [];
   /** Number of nearer acknowledged items that no newer write has changed on the replica. They fill places. */
-  let above = 0;
+  let nearerCount = 0;
   for (const item of best) {
-    const standing = held(item);
-    const isAbsent = !answered.has(item.id);
-    if (standing === "ahead") {
-      if (isAbsent) found.push(item);
+    const presence = held(item);
+    const isAbsent = !answeredIds.has(item.id);
+    if (presence === "ahead") {
+      if (isAbsent) displacedItems.push(item);
       continue;
     }
-    const isFilled = above + newer.filter((one) => isNearer(one, item)).length >= k;
-    if (isAbsent && standing === "held" && isFilled && !hasPlaceFor(neighbours, k, item)) found.push(item);
-    above += 1;
+    const isFilled = nearerCount + unconfirmedResults.filter((neighbour) => isNearer(neighbour, item)).length >= k;
+    if (isAbsent && presence === "held" && isFilled && !hasPlaceFor(neighbours, k, item)) displacedItems.push(item);
+    nearerCount += 1;
   }
-  return found;
+  return displacedItems;
 }
 
 /** Present state of an acknowledged item on the replica with this `mirror` and `disk`. */
@@ -63,10 +63,10 @@ export function versionPresenceNow(
   { snapshot }: Disk,
   { id, version }: Pick<Item, "id" | "version">,
 ): VersionPresence {
-  const here = mirror.items.get(id);
-  if (here !== undefined) {
-    const order = compareToCurrentTruth(truth, id, here.version, version);
-    return order === 0 ? "held" : order > 0 ? "ahead" : "lacking";
+  const localItem = mirror.items.get(id);
+  if (localItem !== undefined) {
+    const comparison = compareToCurrentTruth(truth, id, localItem.version, version);
+    return comparison === 0 ? "held" : comparison > 0 ? "ahead" : "lacking";
   }
   const deletion = mirror.deletionOf(id);
   const isDeleted = deletion !== undefined && compareVersions(deletion, version) > 0;

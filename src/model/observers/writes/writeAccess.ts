@@ -37,28 +37,28 @@ interface Leadership {
 
 /** The leadership of a replica after a fact that it reports; the same object if the fact does not change it. */
 function leadershipAfter(
-  leading: Leadership | undefined,
+  leadership: Leadership | undefined,
   fact: ReplicaEvent,
   { incarnation }: Member,
 ): Leadership | undefined {
   if (fact.kind === "becameLeader") return { incarnation, degraded: false, handsOver: false };
-  if (leading === undefined) return undefined;
+  if (leadership === undefined) return undefined;
   switch (fact.kind) {
     case "steppedDown":
       return undefined;
     case "degraded":
-      return { ...leading, degraded: fact.on };
+      return { ...leadership, degraded: fact.on };
     case "waitsFor":
-      return { ...leading, awaited: fact.replicas };
+      return { ...leadership, awaited: fact.replicas };
     case "transferStarted":
-      return { ...leading, handsOver: true };
+      return { ...leadership, handsOver: true };
     case "takeoverStarted":
     case "takeoverEnded":
-      return { ...leading, takesOver: fact.kind === "takeoverStarted" };
+      return { ...leadership, takesOver: fact.kind === "takeoverStarted" };
     case "transferFailed":
-      return { ...leading, handsOver: false };
+      return { ...leadership, handsOver: false };
     default:
-      return leading;
+      return leadership;
   }
 }
 
@@ -69,7 +69,7 @@ function idsOf(members: readonly Member[]): readonly ReplicaId[] {
 /** Follows a cluster from its current time on. */
 export class WriteAccess {
   readonly #state: ClusterState;
-  readonly #leading = new Map<ReplicaId, Leadership>();
+  readonly #leaderships = new Map<ReplicaId, Leadership>();
   /** By replica id. A member's `status` is not updated after every event. */
   readonly #commitIndexes: number[] = [];
   readonly #onChange: (at: Micros) => void;
@@ -88,7 +88,7 @@ export class WriteAccess {
       const { incarnation } = memberOf(state, replica.id);
       const { degraded, handover, takeover } = replica;
       this.#commitIndexes[replica.id] = replica.commitIndex;
-      this.#leading.set(replica.id, {
+      this.#leaderships.set(replica.id, {
         incarnation,
         degraded,
         handsOver: handover !== undefined,
@@ -129,14 +129,14 @@ export class WriteAccess {
 
   /** Undefined unless the replica's current process has taken office and has not stepped down. */
   leadershipOf({ id, incarnation }: Member): Leadership | undefined {
-    const leading = this.#leading.get(id);
-    return leading?.incarnation === incarnation ? leading : undefined;
+    const leadership = this.#leaderships.get(id);
+    return leadership?.incarnation === incarnation ? leadership : undefined;
   }
 
   #trackLeadership(replicaId: ReplicaId, fact: ReplicaEvent): void {
-    const next = leadershipAfter(this.#leading.get(replicaId), fact, memberOf(this.#state, replicaId));
-    if (next === undefined) this.#leading.delete(replicaId);
-    else this.#leading.set(replicaId, next);
+    const next = leadershipAfter(this.#leaderships.get(replicaId), fact, memberOf(this.#state, replicaId));
+    if (next === undefined) this.#leaderships.delete(replicaId);
+    else this.#leaderships.set(replicaId, next);
   }
 
   isRunning({ alive, conditions, disk }: Member): boolean {
@@ -148,22 +148,24 @@ export class WriteAccess {
     return links.get(linkKey(a, b))?.cut !== true && links.get(linkKey(b, a))?.cut !== true;
   }
 
-  /** Replicas that run and hear `one`, which is among them. */
-  #reachableFrom(one: Member): readonly Member[] {
+  /** Replicas that run and hear `member`, which is among them. */
+  #reachableFrom(member: Member): readonly Member[] {
     return this.#state.members.filter(
-      (peer) => peer === one || (this.isRunning(peer) && this.areConnected(one.id, peer.id)),
+      (peer) => peer === member || (this.isRunning(peer) && this.areConnected(member.id, peer.id)),
     );
   }
 
-  /** The replicas that would store the writes of `one`, which is among them. */
-  listStoring(one: Member): readonly ReplicaId[] {
-    return idsOf(this.#reachableFrom(one).filter((peer) => peer === one || canStoreWrites(peer)));
+  /** The replicas that would store the writes of `member`, which is among them. */
+  listStoring(member: Member): readonly ReplicaId[] {
+    return idsOf(this.#reachableFrom(member).filter((peer) => peer === member || canStoreWrites(peer)));
   }
 
   /** True if `leader` reaches the replicas that it waits for now. */
   hasWriteQuorum(leader: Member): boolean {
-    const leading = this.leadershipOf(leader);
-    return leading !== undefined && this.#rulesOf(leader, leading).canAcknowledge(leader.id, this.listStoring(leader));
+    const leadership = this.leadershipOf(leader);
+    return (
+      leadership !== undefined && this.#rulesOf(leader, leadership).canAcknowledge(leader.id, this.listStoring(leader))
+    );
   }
 
   #canLead(leader: Member): boolean {
@@ -180,24 +182,24 @@ export class WriteAccess {
       return this.#cached.rules;
     }
     const commitIndex = this.#commitIndexes[leader.id] ?? 0;
-    const known = membershipFromDisk(cluster, leader.disk, commitIndex);
-    const isChanging = known.configurations.some(({ logIndex }) => logIndex > commitIndex);
-    return quorumRulesOf(cluster, effectiveMembers(known), { isDegraded, isChanging });
+    const knowledge = membershipFromDisk(cluster, leader.disk, commitIndex);
+    const isChanging = knowledge.configurations.some(({ logIndex }) => logIndex > commitIndex);
+    return quorumRulesOf(cluster, effectiveMembers(knowledge), { isDegraded, isChanging });
   }
 
   #canCoordinate(coordinator: Member): boolean {
     const { cluster } = this.#state.config;
     // The replica's conditions already say what the metadata allows, so the rules have nothing to predict.
     const { lacksMetadata, excluded } = coordinator.conditions;
-    const known = cluster.metadata ? { ...cluster, metadata: undefined } : cluster;
-    const rules = quorumRulesOf(known, announcedMembers(cluster), { excluded });
+    const settings = cluster.metadata ? { ...cluster, metadata: undefined } : cluster;
+    const rules = quorumRulesOf(settings, announcedMembers(cluster), { excluded });
     return !lacksMetadata && this.hasQuorums(coordinator, rules);
   }
 
   /** True if the replicas that a leaderless `coordinator` reaches satisfy these rules. */
   hasQuorums(coordinator: Member, rules: QuorumRules): boolean {
     const reachable = this.#reachableFrom(coordinator);
-    const storing = reachable.filter(({ conditions }) => !conditions.refusesWrites);
-    return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(storing));
+    const writableMembers = reachable.filter(({ conditions }) => !conditions.refusesWrites);
+    return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(writableMembers));
   }
 }

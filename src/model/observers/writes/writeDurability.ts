@@ -90,9 +90,9 @@ function stateInSnapshot(state: GroundTruth, snapshot: Snapshot, itemOf: ItemOf,
     const isDeleted = operation.kind === "delete" || deletedSince(state, snapshot, operation.id, version);
     return isDeleted ? WriteState.replaced : WriteState.overwritten;
   }
-  const order = compareVersions(item.version, version);
-  if (order === 0) return WriteState.held;
-  return order > 0 ? WriteState.replaced : WriteState.overwritten;
+  const comparison = compareVersions(item.version, version);
+  if (comparison === 0) return WriteState.held;
+  return comparison > 0 ? WriteState.replaced : WriteState.overwritten;
 }
 
 /** The {@link WriteState} of `write` in `log`. */
@@ -103,13 +103,13 @@ function stateInLog(
   itemOf = linearLookup(log.snapshot),
 ): number {
   const { term, logIndex } = write.version;
-  const there = termAt(log, logIndex);
-  if (there === undefined) {
+  const termInLog = termAt(log, logIndex);
+  if (termInLog === undefined) {
     if (logIndex > log.snapshot.lastIncludedIndex) return WriteState.absent;
     return stateInSnapshot(state, log.snapshot, itemOf, write);
   }
-  if (there === term) return WriteState.held;
-  return there > term ? WriteState.overwritten : WriteState.absent;
+  if (termInLog === term) return WriteState.held;
+  return termInLog > term ? WriteState.overwritten : WriteState.absent;
 }
 
 /** True if the disk has the write, or a later state of its item. */
@@ -118,9 +118,9 @@ function isPreserved(copy: number): boolean {
 }
 
 function countHeld(write: AcknowledgedWrite, slots: readonly number[]): number {
-  let found = 0;
-  for (const slot of slots) if (isPreserved(stateOn(write, slot))) found += 1;
-  return found;
+  let count = 0;
+  for (const slot of slots) if (isPreserved(stateOn(write, slot))) count += 1;
+  return count;
 }
 
 /** True if a majority of the voters has another entry in the place of `write`, so that nobody can lead with it. */
@@ -135,9 +135,9 @@ function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: Ack
 
 /** Slots (numbers from 0) of the replicas that have or had `write`, even if they removed it when a leader told them. */
 export function holdersOf(state: GroundTruth, write: AcknowledgedWrite): readonly number[] {
-  const known = loggedAs(state, write)?.by ?? 0;
+  const holderMask = loggedAs(state, write)?.by ?? 0;
   return [...write.copies.keys()].filter(
-    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(known, slot),
+    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(holderMask, slot),
   );
 }
 
@@ -149,7 +149,7 @@ export function isHeldBy(write: AcknowledgedWrite, slot: number): boolean {
 /** Sets the state of a write on one disk, and remembers whether the disk ever had the write. */
 function setWriteState(write: AcknowledgedWrite, slot: number, copy: number): void {
   if (slot >= write.copies.length)
-    write.copies = Uint8Array.from({ length: slot + 1 }, (_, at) => write.copies[at] ?? 0);
+    write.copies = Uint8Array.from({ length: slot + 1 }, (_, index) => write.copies[index] ?? 0);
   const { copies } = write;
   copies[slot] =
     copy | (copy === WriteState.held ? EVER_HELD_FLAG : (copies[slot] ?? WriteState.absent) & EVER_HELD_FLAG);
@@ -161,9 +161,9 @@ function isInFlight({ orphaned }: GroundTruth, { version }: AcknowledgedWrite): 
 
 function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
   if (write.lost) return false;
-  const held = countHeld(write, state.slots);
-  write.lost = (held === 0 && !isInFlight(state, write)) || isOverwritten(state, write);
-  const update = held < state.slots.length ? removeSettledWrite : addSettledWrite;
+  const holderCount = countHeld(write, state.slots);
+  write.lost = (holderCount === 0 && !isInFlight(state, write)) || isOverwritten(state, write);
+  const update = holderCount < state.slots.length ? removeSettledWrite : addSettledWrite;
   update(state.settled[write.mode], write.version);
   if (write.isLate) update(state.settled.late, write.version);
   return write.lost;
@@ -171,15 +171,15 @@ function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
 
 /** True if every member holds the write, or it is gone: then only the replacement of a whole disk can change that. */
 function isSettled(state: GroundTruth, write: AcknowledgedWrite): boolean {
-  const held = countHeld(write, state.slots);
-  return held === state.slots.length || (held === 0 && !isInFlight(state, write));
+  const holderCount = countHeld(write, state.slots);
+  return holderCount === state.slots.length || (holderCount === 0 && !isInFlight(state, write));
 }
 
 function trackUnsettled(state: GroundTruth, write: AcknowledgedWrite): void {
   const { logIndex } = write.version;
-  const others = state.unsettled.get(logIndex);
-  if (others === undefined) state.unsettled.set(logIndex, [write]);
-  else others.push(write);
+  const writesAtIndex = state.unsettled.get(logIndex);
+  if (writesAtIndex === undefined) state.unsettled.set(logIndex, [write]);
+  else writesAtIndex.push(write);
   if (state.unsettled.size <= MAX_UNSETTLED_INDEXES) return;
   const oldest = state.unsettled.keys().next().value;
   if (oldest !== undefined) state.unsettled.delete(oldest);
@@ -221,9 +221,9 @@ function checkUnsettled(
   writes: readonly AcknowledgedWrite[],
 ): readonly AcknowledgedWrite[] {
   const lostNow = writes.filter((write) => checkForLoss(state, write));
-  const open = writes.filter((write) => !isSettled(state, write));
-  if (open.length === 0) state.unsettled.delete(index);
-  else if (open.length < writes.length) state.unsettled.set(index, open);
+  const stillUnsettled = writes.filter((write) => !isSettled(state, write));
+  if (stillUnsettled.length === 0) state.unsettled.delete(index);
+  else if (stillUnsettled.length < writes.length) state.unsettled.set(index, stillUnsettled);
   return lostNow;
 }
 
@@ -269,14 +269,14 @@ export function afterDiskReplaced(
 ): readonly AcknowledgedWrite[] {
   const disks = members.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
   state.areSettledAtRisk = true;
-  const replaced = present(disks[slot], "the disk that was replaced");
-  const lostNow = [...revisitAll(state, slot, replaced.disk, replaced.itemOf)];
+  const replacedDisk = present(disks[slot], "the disk that was replaced");
+  const lostNow = [...revisitAll(state, slot, replacedDisk.disk, replacedDisk.itemOf)];
   for (const { write } of state.truth.values()) {
     if (write === undefined || write.lost || !isPreserved(stateOn(write, slot))) continue;
     // Writes that only some disks held were already checked above.
-    if (isPreserved(stateInLog(state, replaced.disk, write, replaced.itemOf))) continue;
-    for (const [at, { disk, itemOf }] of disks.entries()) {
-      setWriteState(write, at, stateInLog(state, disk, write, itemOf));
+    if (isPreserved(stateInLog(state, replacedDisk.disk, write, replacedDisk.itemOf))) continue;
+    for (const [index, { disk, itemOf }] of disks.entries()) {
+      setWriteState(write, index, stateInLog(state, disk, write, itemOf));
     }
     if (checkForLoss(state, write)) lostNow.push(write);
     if (!isSettled(state, write)) trackUnsettled(state, write);
@@ -284,13 +284,15 @@ export function afterDiskReplaced(
   return lostNow;
 }
 
-/** Forgets all orphaned entries but `kept`. Returns the writes that are now lost, because they had no other copy. */
+/**
+ * Forgets all orphaned entries but `keptEntries`. Returns the writes that are now lost, because they had no other copy.
+ */
 export function retainOrphanedEntries(
   state: GroundTruth,
-  kept: readonly OrphanedEntry[],
+  keptEntries: readonly OrphanedEntry[],
 ): readonly AcknowledgedWrite[] {
   const { orphaned } = state;
-  state.orphaned = kept;
+  state.orphaned = keptEntries;
   return orphaned.flatMap(({ logIndex }) => checkUnsettled(state, logIndex, unsettledAt(state, logIndex)));
 }
 

@@ -39,7 +39,7 @@ export interface Obstacle {
   readonly next?: PhaseKind;
 }
 
-interface Situation {
+interface ObstacleContext {
   readonly cluster: ClusterView;
   readonly access: WriteAccess;
   /** The running replicas that the client reaches. */
@@ -54,14 +54,14 @@ function listIf(isPresent: boolean, kind: PhaseKind): readonly Obstacle[] {
   return isPresent ? [{ kind }] : [];
 }
 
-function listLeaderObstacles({ access, leader }: Situation, takeover: PhaseKind): readonly Obstacle[] {
+function listLeaderObstacles({ access, leader }: ObstacleContext, takeover: PhaseKind): readonly Obstacle[] {
   const { takesOver = false, handsOver = false } = (leader && access.leadershipOf(leader)) ?? {};
   return [...listIf(takesOver, takeover), ...listIf(handsOver, "handover")];
 }
 
 /** A follower that runs but stores no writes has an empty disk, and must copy the data first. */
-function awaitFollower(reached: readonly Member[], replica: ReplicaId): Obstacle {
-  return reached.some(({ id }) => id === replica) ? { kind: "catchUp" } : { kind: "followerTimeout", replica };
+function awaitFollower(reachableMembers: readonly Member[], replica: ReplicaId): Obstacle {
+  return reachableMembers.some(({ id }) => id === replica) ? { kind: "catchUp" } : { kind: "followerTimeout", replica };
 }
 
 function findMetadataElection({ metadata, config }: ClusterView): readonly Obstacle[] {
@@ -71,10 +71,10 @@ function findMetadataElection({ metadata, config }: ClusterView): readonly Obsta
     : [];
 }
 
-function findLeaderlessObstacles({ cluster, access, reached }: Situation): readonly Obstacle[] {
+function findLeaderlessObstacles({ cluster, access, reached }: ObstacleContext): readonly Obstacle[] {
   const { metadata } = cluster;
-  const connected = metadata?.connectedAfterElection ?? metadata?.connected;
-  const coordinators = reached.filter(({ id }) => connected?.includes(id) ?? true);
+  const connectedIds = metadata?.connectedAfterElection ?? metadata?.connected;
+  const coordinators = reached.filter(({ id }) => connectedIds?.includes(id) ?? true);
   if (coordinators.length === 0) {
     // A majority would not help before the others have noticed that their leader is gone.
     const until = metadata?.group.lossNoticedAt;
@@ -83,30 +83,32 @@ function findLeaderlessObstacles({ cluster, access, reached }: Situation): reado
       : [{ kind: "noMetadataMajority" }, { kind: "metadataTimeout", until }];
   }
   const election = findMetadataElection(cluster);
-  const findRules = (excluded?: readonly ReplicaId[]): QuorumRules =>
-    quorumRulesOf(cluster.config.cluster, committedMembers(cluster), { metadata, excluded });
-  const canWrite = (rules: QuorumRules): boolean => coordinators.some((one) => access.hasQuorums(one, rules));
+  const findRules = (excludedIds?: readonly ReplicaId[]): QuorumRules =>
+    quorumRulesOf(cluster.config.cluster, committedMembers(cluster), { metadata, excluded: excludedIds });
+  const canWrite = (rules: QuorumRules): boolean =>
+    coordinators.some((coordinator) => access.hasQuorums(coordinator, rules));
   const rules = findRules(metadata?.excluded);
   if (election.length > 0 && canWrite(rules)) return election;
-  const awaited = metadata?.unreachable ?? [];
-  if (awaited.length > 0 && canWrite(findRules(awaited))) return [...election, { kind: "exclusion" }];
-  const canStore = (one: Member): boolean => meetsQuorum(rules.writeQuorum(one.id, []), access.listStoring(one));
+  const awaitedIds = metadata?.unreachable ?? [];
+  if (awaitedIds.length > 0 && canWrite(findRules(awaitedIds))) return [...election, { kind: "exclusion" }];
+  const canStore = (member: Member): boolean =>
+    meetsQuorum(rules.writeQuorum(member.id, []), access.listStoring(member));
   return [...election, { kind: coordinators.some(canStore) ? "readQuorum" : "writeQuorum" }];
 }
 
-function findElectionObstacles(situation: Situation): readonly Obstacle[] {
-  const { cluster, access, reached, leader } = situation;
+function findElectionObstacles(context: ObstacleContext): readonly Obstacle[] {
+  const { cluster, access, reached, leader } = context;
   const rules = quorumRulesOf(cluster.config.cluster, committedMembers(cluster));
   if (leader !== undefined && rules.canAcknowledge(leader.id, access.listStoring(leader))) {
     // The rules predict that a leader will carry on alone if it may, but it has to give up on its follower first.
     const replica = access.hasWriteQuorum(leader)
       ? undefined
       : cluster.members.find(({ id }) => !access.listStoring(leader).includes(id))?.id;
-    const own = listLeaderObstacles(situation, "predecessorWait");
-    return replica === undefined ? own : [...own, awaitFollower(reached, replica)];
+    const leaderObstacles = listLeaderObstacles(context, "predecessorWait");
+    return replica === undefined ? leaderObstacles : [...leaderObstacles, awaitFollower(reached, replica)];
   }
-  const electable = reached.filter((one) => meetsQuorum(rules.electionQuorum(), access.listStoring(one)));
-  const canWrite = (one: Member): boolean => rules.canAcknowledge(one.id, access.listStoring(one));
+  const electable = reached.filter((member) => meetsQuorum(rules.electionQuorum(), access.listStoring(member)));
+  const canWrite = (member: Member): boolean => rules.canAcknowledge(member.id, access.listStoring(member));
   if (electable.some(canWrite)) return [{ kind: "election" }];
   // With more replicas there would be a majority, but writes that wait for all replicas would still stop.
   const voters = committedMembers(cluster).voters.length + 2;
@@ -127,10 +129,10 @@ function findControllerOutage(
   { status, placement }: HostedController,
   config: ControllerConfig,
   { connected, connectedAfterElection = connected }: ControllerFacts,
-  reached: readonly Member[],
+  reachableMembers: readonly Member[],
 ): readonly Obstacle[] {
   if (status !== "up") return [{ kind: "controllerDown" }];
-  if (reached.length > 0 && !reached.some(({ id }) => connectedAfterElection.includes(id)))
+  if (reachableMembers.length > 0 && !reachableMembers.some(({ id }) => connectedAfterElection.includes(id)))
     return [{ kind: placement === undefined ? "controllerDown" : "noControllerMajority" }];
   const { election, leader } = placement?.group ?? {};
   if (placement && !election && leader === undefined) return [{ kind: "noControllerMajority" }];
@@ -147,17 +149,17 @@ function findControllerOutage(
 
 /** The settings that forbid writes among the reached replicas, even if the controller does its part. */
 function findForbiddingSettings(
-  { cluster, access, reached, leader }: Situation,
+  { cluster, access, reached, leader }: ObstacleContext,
   config: ControllerConfig,
   facts: ControllerFacts,
 ): readonly Obstacle[] {
-  const connected = reached.map(({ id }) => id);
+  const connectedIds = reached.map(({ id }) => id);
   const allowsWrites = (options: Partial<ControllerConfig>, eligible: readonly ReplicaId[]): boolean => {
-    const supposed: ClusterConfig = { ...cluster.config.cluster, controller: { ...config, ...options } };
-    const controller = { assignment: facts.assignment, connected, eligible };
-    const rules: QuorumRules = quorumRulesOf(supposed, committedMembers(cluster), { controller });
+    const hypotheticalConfig: ClusterConfig = { ...cluster.config.cluster, controller: { ...config, ...options } };
+    const controller = { assignment: facts.assignment, connected: connectedIds, eligible };
+    const rules: QuorumRules = quorumRulesOf(hypotheticalConfig, committedMembers(cluster), { controller });
     return leader === undefined
-      ? reached.some((one) => rules.canFailOver(one.id, access.listStoring(one)))
+      ? reached.some((member) => rules.canFailOver(member.id, access.listStoring(member)))
       : rules.canAcknowledge(leader.id, access.listStoring(leader));
   };
   const ineligible = allowsUncleanElection(cluster.config.cluster) ? "lagLimit" : "notInSync";
@@ -166,20 +168,23 @@ function findForbiddingSettings(
       !allowsWrites({ minInSync: 1, minFollowers: 0 }, facts.eligible),
       reached.some(hasData) ? ineligible : "noReplica",
     ),
-    ...listIf(!allowsWrites({ minFollowers: 0 }, connected), "minInSync"),
-    ...listIf(!allowsWrites({ minInSync: 1 }, connected), "minFollowers"),
+    ...listIf(!allowsWrites({ minFollowers: 0 }, connectedIds), "minInSync"),
+    ...listIf(!allowsWrites({ minInSync: 1 }, connectedIds), "minFollowers"),
   ];
 }
 
 /** What a working controller and its leader still have to do. */
-function findPendingSteps({ access, reached, leader }: Situation, controller: HostedController): readonly Obstacle[] {
+function findPendingSteps(
+  { access, reached, leader }: ObstacleContext,
+  controller: HostedController,
+): readonly Obstacle[] {
   const { assignment } = controller;
   const present = leader === undefined ? reached.map(({ id }) => id) : access.listStoring(leader);
   const isUnnoticed = (id: ReplicaId): boolean => !present.includes(id) && !listDown(controller).includes(id);
   if (leader === undefined) {
     // A replica outside the in-sync set is appointed only once the whole set counts as down.
-    const awaited = assignment.inSync.some((id) => present.includes(id)) ? [] : assignment.inSync;
-    const replica = [assignment.leader, ...awaited].find(isUnnoticed);
+    const awaitedIds = assignment.inSync.some((id) => present.includes(id)) ? [] : assignment.inSync;
+    const replica = [assignment.leader, ...awaitedIds].find(isUnnoticed);
     return [replica === undefined ? { kind: "appointment" } : { kind: "leaderTimeout", replica }];
   }
   const { awaited = [], takesOver, handsOver } = access.leadershipOf(leader) ?? {};
@@ -190,7 +195,7 @@ function findPendingSteps({ access, reached, leader }: Situation, controller: Ho
 
 /** True if `dropFollowerAfter` ends the leader's wait before the controller does. */
 function isDropFirst(
-  { cluster, access, leader }: Situation,
+  { cluster, access, leader }: ObstacleContext,
   config: ControllerConfig,
   outage: readonly Obstacle[],
 ): boolean {
@@ -209,37 +214,50 @@ function isDropFirst(
 }
 
 function findControllerObstacles(
-  given: Situation,
+  baseContext: ObstacleContext,
   controller: HostedController,
   config: ControllerConfig,
   facts: ControllerFacts,
 ): readonly Obstacle[] {
-  const { access, reached } = given;
-  const leader = reached.find((one) => one.id === facts.assignment.leader && access.leadershipOf(one) !== undefined);
-  const situation = { ...given, leader };
-  const own = listLeaderObstacles(situation, "promotion");
-  const forbidding = reached.length === 0 ? NO_REPLICA : findForbiddingSettings(situation, config, facts);
+  const { access, reached } = baseContext;
+  const leader = reached.find(
+    (member) => member.id === facts.assignment.leader && access.leadershipOf(member) !== undefined,
+  );
+  const context = { ...baseContext, leader };
+  const leaderObstacles = listLeaderObstacles(context, "promotion");
+  const settingObstacles = reached.length === 0 ? NO_REPLICA : findForbiddingSettings(context, config, facts);
   const outage = findControllerOutage(controller, config, facts, reached);
-  if (forbidding.length === 0 && isDropFirst(situation, config, outage)) return [...own, { kind: "followerDrop" }];
-  const isBlocked = forbidding.length + outage.length > 0;
+  if (settingObstacles.length === 0 && isDropFirst(context, config, outage))
+    return [...leaderObstacles, { kind: "followerDrop" }];
+  const isBlocked = settingObstacles.length + outage.length > 0;
   // A step that the settings forbid, or that needs the absent controller, is not about to happen.
-  const pending = findPendingSteps(situation, controller).filter(({ replica }) => replica !== undefined || !isBlocked);
-  return [...forbidding, ...own, ...outage, ...pending.map((step) => ({ ...step, isHeldUp: outage.length > 0 }))];
+  const pending = findPendingSteps(context, controller).filter(({ replica }) => replica !== undefined || !isBlocked);
+  return [
+    ...settingObstacles,
+    ...leaderObstacles,
+    ...outage,
+    ...pending.map((step) => ({ ...step, isHeldUp: outage.length > 0 })),
+  ];
 }
 
-/** For a client that reaches the running replicas `reached`, none of which can acknowledge a write. */
+/** For a client that reaches the running replicas `reachableMembers`, none of which can acknowledge a write. */
 export function findClusterObstacles(
   cluster: ClusterView,
   access: WriteAccess,
-  reached: readonly Member[],
+  reachableMembers: readonly Member[],
 ): readonly Obstacle[] {
   const { controller, config } = cluster;
   const facts = readControllerFacts(cluster);
-  const situation = { cluster, access, reached, leader: reached.find((one) => access.leadershipOf(one)) };
+  const context = {
+    cluster,
+    access,
+    reached: reachableMembers,
+    leader: reachableMembers.find((member) => access.leadershipOf(member)),
+  };
   if (controller && facts && config.cluster.controller)
-    return findControllerObstacles(situation, controller, config.cluster.controller, facts);
-  if (reached.length === 0) return NO_REPLICA;
-  return hasLeader(config.cluster) ? findElectionObstacles(situation) : findLeaderlessObstacles(situation);
+    return findControllerObstacles(context, controller, config.cluster.controller, facts);
+  if (reachableMembers.length === 0) return NO_REPLICA;
+  return hasLeader(config.cluster) ? findElectionObstacles(context) : findLeaderlessObstacles(context);
 }
 
 /** The replicas that a client can ask. */
@@ -254,7 +272,7 @@ export interface Reach {
 /** True if a sticky client stays with a replica that cannot serve it, and would stay after a failover too. */
 export function isStuck(cluster: ClusterView, { id, believedLeader }: ClientState, reach: Reach): boolean {
   if (cluster.config.cluster.controller?.client !== "sticky" || reach.serving.includes(believedLeader)) return false;
-  const leader = reach.answering.find((one) => one === cluster.controller?.assignment.leader);
+  const leader = reach.answering.find((replica) => replica === cluster.controller?.assignment.leader);
   return listHeldClients(cluster, leader).some(({ clientId, isReconnecting }) => clientId === id && !isReconnecting);
 }
 

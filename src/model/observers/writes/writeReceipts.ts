@@ -93,8 +93,8 @@ export function recordCopies(
 }
 
 /** Updates the receipts of writes that wait for their acknowledgement, if a disk now holds their versions. */
-export function recordStored(receipts: readonly ReceiptRecord[], held: readonly StoredVersion[]): void {
-  for (const { requestId, version } of held) {
+export function recordStored(receipts: readonly ReceiptRecord[], storedVersions: readonly StoredVersion[]): void {
+  for (const { requestId, version } of storedVersions) {
     const receipt = receiptOf(receipts, requestId);
     if (receipt?.write.outcome === "pending") receipt.version = version;
   }
@@ -102,12 +102,12 @@ export function recordStored(receipts: readonly ReceiptRecord[], held: readonly 
 
 /** True if a disk has a write, or a newer one of the same item in its place. */
 function hasStored({ versions }: LeaderlessDisk, id: string, version: Version): boolean {
-  return (versions.get(id) ?? []).some((held) => compareVersions(held.version, version) >= 0);
+  return (versions.get(id) ?? []).some((stored) => compareVersions(stored.version, version) >= 0);
 }
 
 /** True if a disk has a lost write itself. A later stamp in its place proves nothing: it may be of an older write. */
 function hasExactVersion({ versions }: LeaderlessDisk, id: string, version: Version): boolean {
-  return (versions.get(id) ?? []).some((held) => compareVersions(held.version, version) === 0);
+  return (versions.get(id) ?? []).some((stored) => compareVersions(stored.version, version) === 0);
 }
 
 /** True if `disk` has the entry of `version`, in its log or as part of its snapshot. */

@@ -33,7 +33,7 @@ interface Acknowledgement {
   loss?: { readonly moment: WriteMoment | undefined; readonly isOverwritten: boolean } | undefined;
 }
 
-function remember<Value>(writes: Map<RequestId, Value>, requestId: RequestId, value: Value): void {
+function setBounded<Value>(writes: Map<RequestId, Value>, requestId: RequestId, value: Value): void {
   writes.set(requestId, value);
   if (writes.size > MAX_REMEMBERED_WRITES) writes.delete(writes.keys().next().value ?? requestId);
 }
@@ -58,7 +58,7 @@ export class WriteRecorder {
   /** The writes that the current client step has given up. The step's request events follow its facts. */
   readonly #givenUp = new Map<RequestId, ListedWrite>();
   /** The write that the current client step was asked for. The fact about a skipped write does not name it. */
-  #asked: WriteOperation | undefined;
+  #requestedWrite: WriteOperation | undefined;
   /** The part of the monitor's count of lost writes that has been traced to writes. */
   #tracedLosses = 0;
 
@@ -70,7 +70,7 @@ export class WriteRecorder {
     addObserver(cluster.state, this.#obstacles.observer, this.#losses.observer, {
       client: (_, { input }) => {
         this.#givenUp.clear();
-        this.#asked = input.kind === "ask" && input.ask.kind === "write" ? input.ask.operation : undefined;
+        this.#requestedWrite = input.kind === "ask" && input.ask.kind === "write" ? input.ask.operation : undefined;
       },
       fact: (event) => this.#noteFact(event),
       request: (event) => this.#noteRequest(event),
@@ -99,33 +99,35 @@ export class WriteRecorder {
     });
   }
 
-  #describe(client: ClientId, operation: WriteOperation, ended: WriteMoment): ListedWrite {
+  #describe(client: ClientId, operation: WriteOperation, endedAt: WriteMoment): ListedWrite {
     const payload = operation.kind === "put" ? operation.payload : undefined;
-    return { shard: this.#shard, client, item: operation.id, payload, ended, config: this.#state.config };
+    return { shard: this.#shard, client, item: operation.id, payload, ended: endedAt, config: this.#state.config };
   }
 
   /** The monitor reports the newest lost write of an item, but may only count the older writes that are lost with it. */
-  #traceUnreportedLosses(reported?: Acknowledgement): void {
+  #traceUnreportedLosses(reportedWrite?: Acknowledgement): void {
     const { lostWrites, truth, discarded } = monitorOf(this.#state);
     const count = lostWrites - this.#tracedLosses;
     if (count <= 0) return;
     this.#tracedLosses = lostWrites;
-    const kept = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
+    const keptWrites = [...this.#acknowledged.values()].filter(({ loss }) => loss === undefined);
     if (truth.peers !== undefined) {
-      if (reported === undefined) return;
+      if (reportedWrite === undefined) return;
       // The writes that overlap the newest one are reported one by one.
-      const newest = truth.peers.writes.get(reported.write.item) ?? [];
-      const older = kept
-        .filter(({ write }) => write.item === reported.write.item)
-        .filter(({ version }) => newest.every((other) => compareVersions(other.version, version) !== 0));
-      for (const one of older.sort((a, b) => b.sentAt - a.sentAt).slice(0, count)) one.loss = reported.loss;
+      const newest = truth.peers.writes.get(reportedWrite.write.item) ?? [];
+      const olderWrites = keptWrites
+        .filter(({ write }) => write.item === reportedWrite.write.item)
+        .filter(({ version }) => newest.every((otherWrite) => compareVersions(otherWrite.version, version) !== 0));
+      for (const acknowledgement of olderWrites.sort((a, b) => b.sentAt - a.sentAt).slice(0, count))
+        acknowledgement.loss = reportedWrite.loss;
       return;
     }
     const members = this.#state.members.filter(({ id }) => truth.slots.includes(slotOf(id)));
-    for (const one of kept) {
-      const isDiscarded = one.entryId !== undefined && isInRanges(discarded.givenUp, one.entryId);
-      if (!isDiscarded && !members.some((member) => hasEntry(truth, member, one.version)))
-        one.loss = { moment: undefined, isOverwritten: false };
+    for (const acknowledgement of keptWrites) {
+      const isDiscarded =
+        acknowledgement.entryId !== undefined && isInRanges(discarded.givenUp, acknowledgement.entryId);
+      if (!isDiscarded && !members.some((member) => hasEntry(truth, member, acknowledgement.version)))
+        acknowledgement.loss = { moment: undefined, isOverwritten: false };
     }
   }
 
@@ -141,7 +143,7 @@ export class WriteRecorder {
     if (event.source !== "client") return;
     if (fact.kind === "writeAcknowledged") {
       const { discarded, openRequests } = monitorOf(this.#state);
-      remember(this.#acknowledged, fact.requestId, {
+      setBounded(this.#acknowledged, fact.requestId, {
         write: this.#describe(event.clientId, fact.operation, moment),
         version: fact.version,
         sentAt: between(fact.latency, at),
@@ -150,8 +152,8 @@ export class WriteRecorder {
       });
     } else if (fact.kind === "writeFailed" || fact.kind === "writeUnknown")
       this.#givenUp.set(fact.requestId, this.#describe(event.clientId, fact.operation, moment));
-    else if (fact.kind === "skipped" && this.#asked !== undefined)
-      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, this.#asked, moment));
+    else if (fact.kind === "skipped" && this.#requestedWrite !== undefined)
+      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, this.#requestedWrite, moment));
   }
 
   #noteRequest({ kind, step, requestId, client, startedAt, at }: RequestEvent): void {
@@ -159,7 +161,7 @@ export class WriteRecorder {
     if (step === "failed" || step === "unknown" || step === "skipped") {
       const write = present(this.#givenUp.get(requestId), "the write that has failed");
       const cause = findMainObstacle(this.#obstacles.split(client, { from: startedAt, to: at }));
-      remember(this.#failed, requestId, { ...write, outcome: step, cause });
+      setBounded(this.#failed, requestId, { ...write, outcome: step, cause });
     } else if (step === "reopened") this.#failed.delete(requestId);
     else if (step === "succeededLate") {
       const write = this.#failed.get(requestId);

@@ -23,7 +23,7 @@ export function listWriteStalls({ accounts, now }: RequestsSoFar): readonly Writ
     writes.flatMap((stream) => {
       const { client, wait } = stream;
       if (wait === undefined || !isStalled(stream, now)) return [];
-      const successes = writes.map((other) => [other.client, between(other.lastSucceededAt ?? ZERO, now)] as const);
+      const successes = writes.map((write) => [write.client, between(write.lastSucceededAt ?? ZERO, now)] as const);
       return [{ client, waited: micros(measureWait(wait, now)), sinceSuccess: new Map(successes) }];
     }),
   );
@@ -32,6 +32,6 @@ export function listWriteStalls({ accounts, now }: RequestsSoFar): readonly Writ
 /** The clients that have had a write outage, by the same rule as the timeline's outages. */
 export function listClientsWithOutage(requests: RequestsSoFar): ReadonlySet<ClientId> {
   const waits = requests.accounts.flatMap(({ writeOutages }) => writeOutages.spans.flatMap((span) => span.waits));
-  const past = waits.filter(([, waited]) => waited > 0).map(([client]) => client);
-  return new Set([...past, ...listWriteStalls(requests).map(({ client }) => client)]);
+  const clientsThatWaited = waits.filter(([, waitDuration]) => waitDuration > 0).map(([client]) => client);
+  return new Set([...clientsThatWaited, ...listWriteStalls(requests).map(({ client }) => client)]);
 }

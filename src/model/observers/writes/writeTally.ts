@@ -32,9 +32,10 @@ export function addTallies(a: WriteTally, b: WriteTally): WriteTally {
   return b.count === 0 ? a : tallyGroups((group) => a[group] + b[group]);
 }
 
-export function tallyWrites(writes: readonly GroupedWrite[], before: WriteTally = NO_WRITES): WriteTally {
-  if (writes.length === 0) return before;
+export function tallyWrites(writes: readonly GroupedWrite[], initialTally: WriteTally = NO_WRITES): WriteTally {
+  if (writes.length === 0) return initialTally;
   return tallyGroups(
-    (group) => before[group] + writes.filter(({ mode, isLate }) => (group === "late" ? isLate : mode === group)).length,
+    (group) =>
+      initialTally[group] + writes.filter(({ mode, isLate }) => (group === "late" ? isLate : mode === group)).length,
   );
 }

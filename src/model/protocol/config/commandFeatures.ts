@@ -63,8 +63,8 @@ export function featureOfRule(rule: keyof Rules): Feature | undefined {
 /** Undefined also for "setRule", and for a name that no command has. */
 export function featureOfKind(kind: string): Feature | undefined {
   const fault = findFault(kind);
-  const others: Readonly<Record<string, Feature | undefined>> = FEATURE_OF_COMMAND;
-  return fault?.feature ?? (fault?.target === "controller" ? "controller" : others[kind]);
+  const featureByKind: Readonly<Record<string, Feature | undefined>> = FEATURE_OF_COMMAND;
+  return fault?.feature ?? (fault?.target === "controller" ? "controller" : featureByKind[kind]);
 }
 
 export function featureOfCommand(command: Command | SelectorCommand): Feature | undefined {

@@ -14,8 +14,8 @@ import { leaderlessConfigOf, tooSmallRegion } from "./effectiveConfig.ts";
 import { supports } from "./features.ts";
 
 /** True if one of the two modes has a leader and the other has none. */
-export function changesClusterType(before: ReplicationMode, mode: ReplicationMode): boolean {
-  return kindOfCluster({ mode: before }) !== kindOfCluster({ mode });
+export function changesClusterType(previousMode: ReplicationMode, mode: ReplicationMode): boolean {
+  return kindOfCluster({ mode: previousMode }) !== kindOfCluster({ mode });
 }
 
 /** The same replica leads first, and heartbeats are frequent enough to prevent elections. */
@@ -43,12 +43,12 @@ export function concernsOnlyController({ command }: TimedCommand): boolean {
 /** The commands for a cluster without a controller, in their places. Those that are left out are undefined. */
 export function removeControllerFromCommands(commands: readonly TimedCommand[]): readonly (TimedCommand | undefined)[] {
   const droppedFaults = commands.filter(concernsOnlyController).flatMap(({ starts }) => starts ?? []);
-  return commands.map((timed) => {
-    const { command, ends } = timed;
-    if (concernsOnlyController(timed) || droppedFaults.some((id) => id === ends)) return undefined;
-    if (command.kind !== "partition" || !command.groups.flat().some(isControllerPart)) return timed;
+  return commands.map((timedCommand) => {
+    const { command, ends } = timedCommand;
+    if (concernsOnlyController(timedCommand) || droppedFaults.some((id) => id === ends)) return undefined;
+    if (command.kind !== "partition" || !command.groups.flat().some(isControllerPart)) return timedCommand;
     const groups = command.groups.map((group) => group.filter((member) => !isControllerPart(member)));
-    return { ...timed, command: { ...command, groups: groups.filter(({ length }) => length > 0) } };
+    return { ...timedCommand, command: { ...command, groups: groups.filter(({ length }) => length > 0) } };
   });
 }
 
@@ -59,8 +59,8 @@ export function convertConfig(
   commands: readonly TimedCommand[],
 ): RunConfig {
   const inMode = { ...original, cluster: { ...original.cluster, mode } };
-  const kept = supports("controller", inMode) ? inMode : removeController(inMode);
-  const config = supports("overload", kept) ? kept : withoutOverloadOptions(kept);
+  const convertedConfig = supports("controller", inMode) ? inMode : removeController(inMode);
+  const config = supports("overload", convertedConfig) ? convertedConfig : withoutOverloadOptions(convertedConfig);
   const cluster = { ...config.cluster };
   if (!supports("refresh", { cluster })) delete cluster.refreshInterval;
   const quorums = [cluster, ...commands.flatMap(({ command }) => (command.kind === "setQuorum" ? [command] : []))];
@@ -75,15 +75,17 @@ export function convertConfig(
  * replica that it hit in the first run.
  */
 export function convertCommand(
-  timed: TimedCommand,
+  timedCommand: TimedCommand,
   whoWasHit: (command: ReplicaSelectorCommand) => ReplicaId | undefined,
 ): TimedCommand {
-  const { command } = timed;
+  const { command } = timedCommand;
   // The chosen mode holds from the beginning, so a command that changes it is omitted.
   if (command.kind === "setMode") {
-    return { ...timed, command: { kind: "leftOut", step: command } };
+    return { ...timedCommand, command: { kind: "leftOut", step: command } };
   }
-  if (command.kind !== "aimed" || command.aim !== "leader" || command.was !== undefined) return timed;
-  const was = whoWasHit(command);
-  return was === undefined ? timed : { ...timed, command: { ...command, was } };
+  if (command.kind !== "aimed" || command.aim !== "leader" || command.was !== undefined) return timedCommand;
+  const previousTarget = whoWasHit(command);
+  return previousTarget === undefined
+    ? timedCommand
+    : { ...timedCommand, command: { ...command, was: previousTarget } };
 }

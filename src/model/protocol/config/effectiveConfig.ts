@@ -81,8 +81,8 @@ export function usesRegionalQuorums(cluster: ClusterConfig): boolean {
 /** The first region that is too small for W or R, if quorums count only one region; undefined if there is none. */
 export function tooSmallRegion(cluster: ClusterConfig): Region | undefined {
   if (!usesRegionalQuorums(cluster)) return undefined;
-  const wanted = Math.max(cluster.writeQuorum, cluster.readQuorum);
-  return cluster.regions.find(({ replicas }) => replicas.length < wanted);
+  const largestQuorum = Math.max(cluster.writeQuorum, cluster.readQuorum);
+  return cluster.regions.find(({ replicas }) => replicas.length < largestQuorum);
 }
 
 /** The settings of a leaderless cluster, or the defaults if none were chosen. */
@@ -136,14 +136,14 @@ export function usableIndexOf(
 }
 
 /** Scales W or R to a new number of voters, capped at N. A majority stays a majority, unless a controller makes that moot. */
-export function resizeQuorum(cluster: ProtocolSettings, quorum: number, before: number, now: number): number {
-  return quorum === majorityOf(before) && !hasController(cluster) ? majorityOf(now) : Math.min(quorum, now);
+export function resizeQuorum(cluster: ProtocolSettings, quorum: number, previousCount: number, now: number): number {
+  return quorum === majorityOf(previousCount) && !hasController(cluster) ? majorityOf(now) : Math.min(quorum, now);
 }
 
 /** The configured W or R, as it applies among this many voters. */
 export function scaleQuorum(cluster: ClusterConfig, quorum: number, voters: number): number {
-  const then = cluster.quorumsAmong ?? cluster.replicaCount;
-  return voters === then ? quorum : resizeQuorum(cluster, quorum, then, voters);
+  const previousCount = cluster.quorumsAmong ?? cluster.replicaCount;
+  return voters === previousCount ? quorum : resizeQuorum(cluster, quorum, previousCount, voters);
 }
 
 /** The configuration for a cluster that starts with this many voters, with W and R scaled to match. */

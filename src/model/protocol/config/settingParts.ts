@@ -51,15 +51,15 @@ export function settingNames(setting: Setting, parts = partsOf(setting)): readon
 
 type IsKept = (part: SettingPart) => boolean;
 
-function mergeQuality(step: LinkQuality, held: LinkQuality, isKept: IsKept): LinkQuality {
-  const { latency, latencyByClass } = isKept("latency") ? held : step;
-  const { bandwidth } = isKept("bandwidth") ? held : step;
+function mergeQuality(step: LinkQuality, current: LinkQuality, isKept: IsKept): LinkQuality {
+  const { latency, latencyByClass } = isKept("latency") ? current : step;
+  const { bandwidth } = isKept("bandwidth") ? current : step;
   return {
     latency,
     ...(latencyByClass === undefined ? {} : { latencyByClass }),
-    loss: (isKept("loss") ? held : step).loss,
-    duplication: (isKept("duplication") ? held : step).duplication,
-    reordering: (isKept("reordering") ? held : step).reordering,
+    loss: (isKept("loss") ? current : step).loss,
+    duplication: (isKept("duplication") ? current : step).duplication,
+    reordering: (isKept("reordering") ? current : step).reordering,
     ...(bandwidth === undefined ? {} : { bandwidth }),
   };
 }
@@ -96,8 +96,8 @@ export function withCurrentParts(
       return { kind: "setNetwork", quality: mergeQuality(step.quality, network.quality, isKept) };
     case "setLink": {
       const { from, to, quality = network.quality } = step;
-      const held = qualityBetween(network, from, to);
-      return { kind: "setLink", from, to, quality: mergeQuality(quality, held, isKept) };
+      const current = qualityBetween(network, from, to);
+      return { kind: "setLink", from, to, quality: mergeQuality(quality, current, isKept) };
     }
     case "setRates": {
       const { writesPerSecond } = isKept("writesPerSecond") ? workload : step.rates;
@@ -112,8 +112,8 @@ export function withCurrentParts(
 
 /** The parts of a command's setting that would change a run with the configuration `config`. */
 export function partsChanged(setting: Setting, config: RunConfig): readonly SettingPart[] {
-  const whole = withCurrentParts(setting, config, []);
-  return partsOf(setting).filter((part) => !deepEqual(withCurrentParts(setting, config, [part]), whole));
+  const completeSetting = withCurrentParts(setting, config, []);
+  return partsOf(setting).filter((part) => !deepEqual(withCurrentParts(setting, config, [part]), completeSetting));
 }
 
 /**

@@ -15,19 +15,19 @@ interface RoundTrip {
   readonly takes: Micros;
 }
 
-/** The longest round trip from one of `froms` to one of `tos`; undefined if there is no pair. */
+/** The longest round trip from one of `senders` to one of `receivers`; undefined if there is no pair. */
 function longestRoundTrip(
   network: NetworkConfig,
-  froms: readonly Address[],
-  tos: readonly Address[],
+  senders: readonly Address[],
+  receivers: readonly Address[],
 ): RoundTrip | undefined {
   let longest: RoundTrip | undefined;
-  for (const from of froms) {
-    for (const to of tos) {
+  for (const from of senders) {
+    for (const to of receivers) {
       if (from === to) continue;
-      const there = longestLatency(latencyOneWay(network, from, to, "request"));
-      const takes = micros(there + longestLatency(latencyOneWay(network, to, from, "reply")));
-      if (longest === undefined || takes > longest.takes) longest = { from, to, takes };
+      const outboundLatency = longestLatency(latencyOneWay(network, from, to, "request"));
+      const duration = micros(outboundLatency + longestLatency(latencyOneWay(network, to, from, "reply")));
+      if (longest === undefined || duration > longest.takes) longest = { from, to, takes: duration };
     }
   }
   return longest;
@@ -43,12 +43,12 @@ export function suggestTimings(
 ): Pick<ClusterConfig, "electionTimeout" | "heartbeatInterval"> {
   const replicas = replicaIds(replicaCount);
   const { electionTimeout, heartbeatInterval } = DEFAULT_CLUSTER;
-  const there = toMillis(longestRoundTrip(network, replicas, replicas)?.takes ?? micros(0));
-  const min = Math.ceil(there / 10) * 50;
+  const roundTripMs = toMillis(longestRoundTrip(network, replicas, replicas)?.takes ?? micros(0));
+  const min = Math.ceil(roundTripMs / 10) * 50;
   if (millis(min) <= electionTimeout.min) return { electionTimeout, heartbeatInterval };
   return {
     electionTimeout: { min: millis(min), max: millis(2 * min) },
-    heartbeatInterval: millis(Math.max(toMillis(heartbeatInterval), Math.ceil(there / 10) * 10)),
+    heartbeatInterval: millis(Math.max(toMillis(heartbeatInterval), Math.ceil(roundTripMs / 10) * 10)),
   };
 }
 
@@ -72,8 +72,8 @@ const SPLIT_VOTES = { tight: { ratio: 5, share: 18 }, advised: { ratio: 10, shar
 function describeSplitVoteRate(ratio: number): string {
   const { tight, advised } = SPLIT_VOTES;
   if (ratio < tight.ratio) return `more than ${tight.share}%`;
-  const along = ln(ratio / tight.ratio) / ln(advised.ratio / tight.ratio);
-  return `about ${Math.round(tight.share * pow(advised.share / tight.share, along))}%`;
+  const fraction = ln(ratio / tight.ratio) / ln(advised.ratio / tight.ratio);
+  return `about ${Math.round(tight.share * pow(advised.share / tight.share, fraction))}%`;
 }
 
 /** A warning if the election timeouts spread over less than ten times the one-way latency; undefined otherwise. */
@@ -87,8 +87,8 @@ function checkTimeoutSpread({ cluster, network }: RunConfig): string | undefined
   const oneWay = Number(toMillis(later(longestLatency(request), longestLatency(reply))).toFixed(1));
   const ratio = spread / oneWay;
   if (!(ratio < SPLIT_VOTES.advised.ratio)) return undefined;
-  const times = ratio < 1 ? "less than the" : `${Number(ratio.toFixed(1))} times the`;
-  return `The election timeouts span ${formatMillis(between)}, ${times} one-way latency of ${oneWay} ms, so expect split votes in ${describeSplitVoteRate(ratio)} of elections. Ten times the latency gives about 5%, and twenty times 1.4%.`;
+  const ratioText = ratio < 1 ? "less than the" : `${Number(ratio.toFixed(1))} times the`;
+  return `The election timeouts span ${formatMillis(between)}, ${ratioText} one-way latency of ${oneWay} ms, so expect split votes in ${describeSplitVoteRate(ratio)} of elections. Ten times the latency gives about 5%, and twenty times 1.4%.`;
 }
 
 function checkControllerTimeouts({ cluster, network }: RunConfig): readonly string[] {
@@ -117,7 +117,7 @@ function checkControllerTimeouts({ cluster, network }: RunConfig): readonly stri
 export function timingWarnings(config: RunConfig): readonly string[] {
   const { cluster, network, workload } = config;
   const replicas = replicaIds(cluster.replicaCount);
-  const among = longestRoundTrip(network, replicas, replicas);
+  const replicaRoundTrip = longestRoundTrip(network, replicas, replicas);
   const toReplicas = longestRoundTrip(network, clientIds(workload.clients), replicas);
   const warnings = [
     checkHeartbeatInterval(cluster),
@@ -125,9 +125,9 @@ export function timingWarnings(config: RunConfig): readonly string[] {
     ...checkControllerTimeouts(config),
   ].filter((warning) => warning !== undefined);
   const { min } = electionTimeoutOf(cluster) ?? { min: NEVER };
-  if (among !== undefined && min < among.takes) {
+  if (replicaRoundTrip !== undefined && min < replicaRoundTrip.takes) {
     warnings.push(
-      `The shortest election timeout is ${formatMillis(min)}, but a round trip from ${nameOf(among.from)} to ${nameOf(among.to)} takes up to ${formatMillis(among.takes)}. An election can time out before its votes arrive.`,
+      `The shortest election timeout is ${formatMillis(min)}, but a round trip from ${nameOf(replicaRoundTrip.from)} to ${nameOf(replicaRoundTrip.to)} takes up to ${formatMillis(replicaRoundTrip.takes)}. An election can time out before its votes arrive.`,
     );
   }
   if (toReplicas !== undefined && workload.clientTimeout < toReplicas.takes) {

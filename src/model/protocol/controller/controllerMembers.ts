@@ -65,14 +65,16 @@ export function listControllerMembers(
 ): readonly ControllerMember[] {
   const { members, oddMembers, minMembers = 0, voters } = groupConfigOf(config.cluster) ?? {};
   if (members === undefined) return [];
-  const toMember = (site: MemberSite, at: number): ControllerMember => {
-    if ("zone" in site) return { address: controllerMemberId(at + 1), zone: site.zone };
-    return { address: machines.includes(site.machine) ? site.machine : controllerMemberId(at + 1) };
+  const toMember = (site: MemberSite, index: number): ControllerMember => {
+    if ("zone" in site) return { address: controllerMemberId(index + 1), zone: site.zone };
+    return { address: machines.includes(site.machine) ? site.machine : controllerMemberId(index + 1) };
   };
   if (members !== "shared") return startWith(members.map(toMember), first);
   const count = Math.max(machines.length, config.shards === undefined ? minMembers : 0);
-  const shared = Array.from({ length: count }, (_, at) => ({ address: machines[at] ?? controllerMemberId(at + 1) }));
-  return startWith(shared, first).slice(0, oddMembers === true && count % 2 === 0 ? -1 : voters);
+  const colocatedMembers = Array.from({ length: count }, (_, index) => ({
+    address: machines[index] ?? controllerMemberId(index + 1),
+  }));
+  return startWith(colocatedMembers, first).slice(0, oddMembers === true && count % 2 === 0 ? -1 : voters);
 }
 
 /** The data machines that run a member. */
@@ -104,20 +106,25 @@ export function listSinglePointsOfFailure(config: Layout): {
   readonly zones: readonly string[];
 } {
   const members = listControllerMembers(config);
-  const spare = members.length - countNeededMembers(groupConfigOf(config.cluster), members.length);
+  const tolerableFailures = members.length - countNeededMembers(groupConfigOf(config.cluster), members.length);
   const countIn = ({ name, machines }: Place): number =>
     members.filter(({ address, zone }) => zone === name || machines.some((id) => id === address)).length;
-  const zones = listPlaces(config).filter((place) => members.length > 0 && countIn(place) > spare);
-  return { machines: spare > 0 ? [] : listMemberMachines(config), zones: zones.map(({ name }) => name) };
+  const zones = listPlaces(config).filter((zone) => members.length > 0 && countIn(zone) > tolerableFailures);
+  return { machines: tolerableFailures > 0 ? [] : listMemberMachines(config), zones: zones.map(({ name }) => name) };
 }
 
 /** True if stopping these machines would cost the majority only because other members are unavailable. */
-export function wouldLoseMajority(group: ControllerGroupView | undefined, stopped: readonly Address[]): boolean {
+export function wouldLoseMajority(
+  group: ControllerGroupView | undefined,
+  stoppedAddresses: readonly Address[],
+): boolean {
   if (group === undefined) return false;
-  const others = group.members.filter(({ address }) => !stopped.includes(address));
+  const remainingMembers = group.members.filter(({ address }) => !stoppedAddresses.includes(address));
   const side = group.members.find(({ address }) => address === group.leader)?.reaches ?? [];
-  const running = others.filter(({ status, reaches }) => status === "up" && reaches.some((id) => side.includes(id)));
-  return running.length < Math.min(group.needed, others.length);
+  const running = remainingMembers.filter(
+    ({ status, reaches }) => status === "up" && reaches.some((id) => side.includes(id)),
+  );
+  return running.length < Math.min(group.needed, remainingMembers.length);
 }
 
 export function leaderTimeoutOf({ leaderTimeout, failoverAfter }: ControllerConfig): Micros {
@@ -134,18 +141,19 @@ export function findReelectionTime(config: ControllerConfig): Micros {
 }
 
 /**
- * A partition's groups for the page: without the members, and with the controller on the side of the machine `beside`
- * if it reaches one.
+ * A partition's groups for the page: without the members, and with the controller on the side of the machine
+ * `neighbour` if it reaches one.
  */
 export function placeControllerBeside(
   groups: readonly (readonly Address[])[],
-  beside: ReplicaId | undefined,
+  neighbour: ReplicaId | undefined,
 ): readonly (readonly Address[])[] {
-  const isMoved = (one: Address): boolean => isControllerMember(one) || (one === CONTROLLER && beside !== undefined);
+  const isMoved = (address: Address): boolean =>
+    isControllerMember(address) || (address === CONTROLLER && neighbour !== undefined);
   return groups
     .map((group) => [
-      ...group.filter((one) => !isMoved(one)),
-      ...(beside && group.includes(beside) ? [CONTROLLER] : []),
+      ...group.filter((address) => !isMoved(address)),
+      ...(neighbour && group.includes(neighbour) ? [CONTROLLER] : []),
     ])
     .filter(({ length }) => length > 0);
 }

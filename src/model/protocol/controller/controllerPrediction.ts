@@ -5,15 +5,13 @@ import type { MetadataFrame } from "../leaderless/metadata.ts";
 import type { ControllerFrame, ControllerGroupView, MemberView } from "./controller.ts";
 
 /** A view lists only the links to data machines, so two members without one are together if they reach the same machines. */
-function areTogether(one: MemberView, other: MemberView): boolean {
-  if (isReplica(other.address)) return one.reaches.includes(other.address);
-  return isReplica(one.address) ? other.reaches.includes(one.address) : `${one.reaches}` === `${other.reaches}`;
+function areTogether(a: MemberView, b: MemberView): boolean {
+  if (isReplica(b.address)) return a.reaches.includes(b.address);
+  return isReplica(a.address) ? b.reaches.includes(a.address) : `${a.reaches}` === `${b.reaches}`;
 }
 
 function countVotes(members: readonly MemberView[], candidate: MemberView): number {
-  return candidate.status === "up"
-    ? members.filter((one) => one.status === "up" && areTogether(candidate, one)).length
-    : 0;
+  return candidate.status === "up" ? members.filter((a) => a.status === "up" && areTogether(candidate, a)).length : 0;
 }
 
 /** The most running members that any member reaches, counting itself. */
@@ -55,8 +53,8 @@ export function supposeController<Placed extends Placement>(
   const { group, connected, connectedAfterElection = connected } = controller;
   const { groups } = change;
   const status = change.started === CONTROLLER ? "up" : controller.status;
-  const findSide = (one: Address) => groups?.find((side) => side.includes(one));
-  const sideOf = (one: Address) => findSide(one) ?? (isReplica(one) ? undefined : findSide(CONTROLLER));
+  const findSide = (address: Address) => groups?.find((side) => side.includes(address));
+  const sideOf = (address: Address) => findSide(address) ?? (isReplica(address) ? undefined : findSide(CONTROLLER));
   const listReplicasOn = (isReached: (machine: ReplicaId) => boolean): readonly ReplicaId[] =>
     machines.flatMap((machine, slot) => (machine !== undefined && isReached(machine) ? replicaId(slot + 1) : []));
   if (group === undefined) {
@@ -67,25 +65,26 @@ export function supposeController<Placed extends Placement>(
       connected: listReplicasOn((id) => status === "up" && sideOf(id) === sideOf(CONTROLLER)),
     };
   }
-  const all = [...machines, ...group.members.map(({ address }) => address)].flatMap((one) =>
-    one !== undefined && isReplica(one) ? one : [],
+  const allAddresses = [...machines, ...group.members.map(({ address }) => address)].flatMap((address) =>
+    address !== undefined && isReplica(address) ? address : [],
   );
   const members = group.members.map(
     (member): MemberView => ({
       ...member,
       status: supposeStatus(member, change, status === "up"),
-      reaches: groups === undefined ? member.reaches : all.filter((id) => sideOf(id) === sideOf(member.address)),
+      reaches:
+        groups === undefined ? member.reaches : allAddresses.filter((id) => sideOf(id) === sideOf(member.address)),
     }),
   );
   const candidates = members.filter((member) => countVotes(members, member) >= group.needed);
-  const kept = candidates.find(({ address }) => address === (group.leader ?? group.election?.successor));
-  const leader = kept ?? candidates[0];
+  const currentLeader = candidates.find(({ address }) => address === (group.leader ?? group.election?.successor));
+  const leader = currentLeader ?? candidates[0];
   return {
     ...controller,
     status,
     group: { members, needed: group.needed, leader: leader?.address },
     connected:
-      kept && groups === undefined
+      currentLeader && groups === undefined
         ? connectedAfterElection
         : listReplicasOn((id) => leader?.reaches.includes(id) === true),
     connectedAfterElection: undefined,
@@ -109,7 +108,7 @@ export function supposeMetadata(
     machine !== undefined &&
     (running.includes(machine) || machine === change.started) &&
     !change.stopped?.includes(machine);
-  const absent = machines.flatMap((machine, slot) =>
+  const absentReplicas = machines.flatMap((machine, slot) =>
     isUp(machine) && connected.includes(replicaId(slot + 1)) ? [] : replicaId(slot + 1),
   );
   const keepsLeader = group.leader === metadata.group.leader;
@@ -117,8 +116,8 @@ export function supposeMetadata(
     group: { ...group, ...(metadata.group.running && { running: metadata.group.running }) },
     connected: keepsLeader ? connected : [],
     connectedAfterElection: keepsLeader ? undefined : connected,
-    excluded: metadata.excluded.filter((id) => absent.includes(id)),
-    unreachable: absent,
+    excluded: metadata.excluded.filter((id) => absentReplicas.includes(id)),
+    unreachable: absentReplicas,
     majority: { among: [], needed: 0 },
   };
 }

@@ -283,9 +283,9 @@ export function isKeyEvent({ fact }: ClusterEvent): boolean {
  */
 export const OBSERVER_SEQUENCE_STEP = 1 / 1_048_576;
 
-/** True if the fact with the number `next` directly follows the fact with the number `before`. */
-export function isNextFact(before: number, next: number): boolean {
-  return next === before + OBSERVER_SEQUENCE_STEP || next === Math.floor(before) + 1;
+/** True if the fact with the number `next` directly follows the fact with the number `previous`. */
+export function isNextFact(previous: number, next: number): boolean {
+  return next === previous + OBSERVER_SEQUENCE_STEP || next === Math.floor(previous) + 1;
 }
 
 /**

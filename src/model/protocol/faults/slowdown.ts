@@ -26,14 +26,14 @@ function estimateWorkRate({ cluster, workload }: Rates, isLeader: boolean): numb
 }
 
 /** A lower bound for the seconds of work that reach a slow replica per second. Above 1, its backlog grows. */
-export function estimateSlowLoad(run: Rates, factor: number, isLeader = false): number {
-  return factor * toSeconds(run.cluster.processingCost || SLOW_COST) * estimateWorkRate(run, isLeader);
+export function estimateSlowLoad(rates: Rates, factor: number, isLeader = false): number {
+  return factor * toSeconds(rates.cluster.processingCost || SLOW_COST) * estimateWorkRate(rates, isLeader);
 }
 
 /** A round factor at which a follower clearly falls behind, or at which a leader delays writes but stays in office. */
-export function chooseSlowFactor(run: Rates, isLeader: boolean): number {
-  const { heartbeatInterval, processingCost } = run.cluster;
-  const exact = (isLeader ? LEADER_TARGET_LOAD : FOLLOWER_TARGET_LOAD) / estimateSlowLoad(run, 1, isLeader);
+export function chooseSlowFactor(rates: Rates, isLeader: boolean): number {
+  const { heartbeatInterval, processingCost } = rates.cluster;
+  const exact = (isLeader ? LEADER_TARGET_LOAD : FOLLOWER_TARGET_LOAD) / estimateSlowLoad(rates, 1, isLeader);
   const step = exact > 20 ? 10 : 1;
   const rounded = isLeader
     ? Math.floor(Math.min(exact, heartbeatInterval / (processingCost || SLOW_COST)))

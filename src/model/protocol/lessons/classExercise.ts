@@ -29,5 +29,5 @@ export interface ExerciseOutcome {
 /** Computes the outcome of each of `runs`, which have one dataset. */
 export type MeasureExercises = (
   runs: readonly RunInputs[],
-  gauging: ExerciseSampling,
+  sampling: ExerciseSampling,
 ) => Promise<readonly ExerciseOutcome[]>;

@@ -15,6 +15,6 @@ export const FEATURE_OF_DIAGRAM: Readonly<Record<DiagramName, Feature | undefine
   ring: undefined,
 };
 
-export function isDiagramName(picture: string | undefined): picture is DiagramName {
-  return DIAGRAM_NAMES.some((name) => name === picture);
+export function isDiagramName(viewName: string | undefined): viewName is DiagramName {
+  return DIAGRAM_NAMES.some((name) => name === viewName);
 }

@@ -38,11 +38,12 @@ function gestureKey(command: Command | SelectorCommand, { shards }: RunConfig): 
  */
 export function movesIn({ config, commands }: PlayedRun): readonly PuzzleMove[] {
   const moves = new Map<string, PuzzleMove>();
-  for (const [place, timed] of commands.entries()) {
-    if (timed.script === true || (config.shards !== undefined && timed.command.kind === "search")) continue;
-    const name = `${timed.at} ${gestureKey(toOriginalCommand(timed.command), config) ?? place}`;
-    const begun = moves.get(name);
-    moves.set(name, begun === undefined ? [timed] : [...begun, timed]);
+  for (const [index, timedCommand] of commands.entries()) {
+    if (timedCommand.script === true || (config.shards !== undefined && timedCommand.command.kind === "search"))
+      continue;
+    const name = `${timedCommand.at} ${gestureKey(toOriginalCommand(timedCommand.command), config) ?? index}`;
+    const startedMove = moves.get(name);
+    moves.set(name, startedMove === undefined ? [timedCommand] : [...startedMove, timedCommand]);
   }
   return [...moves.values()];
 }
@@ -70,8 +71,8 @@ function validateMove([{ at, command }]: PuzzleMove, { from, until, goal }: Puzz
 /** Describes the first rule that the moves violate, if any. */
 export function findRuleViolation(played: PlayedRun, rules: PuzzleRules): string | undefined {
   const moves = movesIn(played);
-  const foul = moves.map((move) => validateMove(move, rules)).find(Boolean);
-  if (foul !== undefined || moves.length <= rules.moves) return foul;
+  const violation = moves.map((move) => validateMove(move, rules)).find(Boolean);
+  if (violation !== undefined || moves.length <= rules.moves) return violation;
   return `The puzzle allows only ${rules.moves === 1 ? "one move" : `${rules.moves} moves`}. Undo a move first.`;
 }
 
@@ -81,6 +82,6 @@ export function validateNextMove(
   next: PlayedRun["commands"],
   rules: PuzzleRules,
 ): string | undefined {
-  const kept = commands.filter(({ at }) => next.every((timed) => at <= timed.at));
-  return findRuleViolation({ config, commands: [...kept, ...next] }, rules);
+  const keptCommands = commands.filter(({ at }) => next.every((timedCommand) => at <= timedCommand.at));
+  return findRuleViolation({ config, commands: [...keptCommands, ...next] }, rules);
 }

@@ -94,9 +94,9 @@ export function initialMembers(replicaCount: number): Members {
 
 /** The replicas of all these lists, each once and in rising order. */
 export function unionOf(...lists: readonly (readonly ReplicaId[])[]): readonly ReplicaId[] {
-  const all: ReplicaId[] = [];
-  for (const list of lists) for (const id of list) if (!all.includes(id)) all.push(id);
-  return all.sort((a, b) => a - b);
+  const ids: ReplicaId[] = [];
+  for (const list of lists) for (const id of list) if (!ids.includes(id)) ids.push(id);
+  return ids.sort((a, b) => a - b);
 }
 
 /** The voter sets that must each reach a majority: one set, or two during joint consensus. */
@@ -120,14 +120,14 @@ export function isMajorityOf(electorates: readonly (readonly ReplicaId[])[], ids
 }
 
 /**
- * Leaderless only: true if a write stored on `quorum` replicas could exist only on the `unheard` voters, so that a
+ * Leaderless only: true if a write stored on `quorum` replicas could exist only on `unheardVoters`, so that a
  * membership change must wait for them. It does not wait for voters that are down and being removed.
  */
 export function mayHideWrite<Voter>(
   voters: readonly Voter[],
-  unheard: readonly Voter[],
+  unheardVoters: readonly Voter[],
   quorum: number,
   isLost: (voter: Voter) => boolean,
 ): boolean {
-  return unheard.length >= quorum && !(unheard.length < voters.length && unheard.every(isLost));
+  return unheardVoters.length >= quorum && !(unheardVoters.length < voters.length && unheardVoters.every(isLost));
 }

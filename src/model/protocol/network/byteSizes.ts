@@ -74,7 +74,10 @@ function bytesOfSnapshot({ items }: Snapshot): number {
 export function bytesOfDisk({ snapshot, entries, peerDisk }: Disk): number {
   const log = entries.reduce((sum, { operation }) => sum + bytesOfOperation(operation), bytesOfSnapshot(snapshot));
   if (peerDisk === undefined) return log;
-  const versions = [...peerDisk.versions.values()].reduce((sum, held) => sum + bytesOfVersions(held), 0);
+  const versions = [...peerDisk.versions.values()].reduce(
+    (sum, itemVersions) => sum + bytesOfVersions(itemVersions),
+    0,
+  );
   return log + versions + bytesOfVersions(peerDisk.hints.map(({ stored }) => stored));
 }
 

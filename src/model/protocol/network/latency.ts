@@ -30,7 +30,7 @@ export function shortestLatency(model: LatencyModel): Micros {
     case "pareto":
       return model.scale;
     case "mixture":
-      return model.parts.reduce((least, part) => earlier(least, shortestLatency(part.model)), NEVER);
+      return model.parts.reduce((min, part) => earlier(min, shortestLatency(part.model)), NEVER);
     case "samples":
       return model.values.reduce(earlier, NEVER);
     default:
@@ -52,7 +52,7 @@ export function longestLatency(model: LatencyModel): Micros {
     case "pareto":
       return micros(Math.min(NEVER / 2, model.scale * pow(1_000, 1 / model.shape)));
     case "mixture":
-      return model.parts.reduce((most, part) => later(most, longestLatency(part.model)), ZERO);
+      return model.parts.reduce((max, part) => later(max, longestLatency(part.model)), ZERO);
     case "samples":
       return model.values.reduce(later, ZERO);
     default:
@@ -130,25 +130,25 @@ export function meanLatency(model: LatencyModel): number {
 
 /** A copy of the distribution with every latency `factor` times as long. */
 export function scaledLatency(model: LatencyModel, factor: number): LatencyModel {
-  const scaled = (value: Micros) => micros(value * factor);
+  const scale = (value: Micros) => micros(value * factor);
   switch (model.kind) {
     case "constant":
-      return { kind: "constant", value: scaled(model.value) };
+      return { kind: "constant", value: scale(model.value) };
     case "uniform":
-      return { kind: "uniform", low: scaled(model.low), high: scaled(model.high) };
+      return { kind: "uniform", low: scale(model.low), high: scale(model.high) };
     case "normal":
-      return { kind: "normal", mean: scaled(model.mean), deviation: scaled(model.deviation) };
+      return { kind: "normal", mean: scale(model.mean), deviation: scale(model.deviation) };
     case "exponential":
-      return { kind: "exponential", mean: scaled(model.mean) };
+      return { kind: "exponential", mean: scale(model.mean) };
     case "pareto":
-      return { kind: "pareto", scale: scaled(model.scale), shape: model.shape };
+      return { kind: "pareto", scale: scale(model.scale), shape: model.shape };
     case "mixture":
       return {
         kind: "mixture",
         parts: model.parts.map((part) => ({ ...part, model: scaledLatency(part.model, factor) })),
       };
     case "samples":
-      return { kind: "samples", values: model.values.map(scaled) };
+      return { kind: "samples", values: model.values.map(scale) };
     default:
       return assertNever(model);
   }

@@ -363,8 +363,8 @@ export function writerOf(message: Message, to: Address): ReplicaId | undefined {
   if (message.kind === "stored" && (message.reason === "write" || message.reason === "letter") && isReplica(to))
     return to;
   if (message.kind !== "store") return undefined;
-  const [writer, ...others] = new Set(message.versions.map(({ version }) => version.stamp?.coordinator));
-  return others.length === 0 ? writer : undefined;
+  const [writer, ...otherWriters] = new Set(message.versions.map(({ version }) => version.stamp?.coordinator));
+  return otherWriters.length === 0 ? writer : undefined;
 }
 
 /** Number of entries, versions or items in a message, which the page draws as squares; 0 for other messages. */

@@ -36,11 +36,11 @@ export interface RegionRoundTrip {
 
 /** The distance between every two regions: the median round trip between their replicas. */
 export function regionRoundTrips(network: NetworkConfig, regions: readonly Region[]): readonly RegionRoundTrip[] {
-  return regions.flatMap(({ replicas }, at) =>
-    regions.slice(at + 1).map((other, behind): RegionRoundTrip => {
-      const trips = replicas.flatMap((from) => other.replicas.map((to) => roundTrip(network, from, to)));
+  return regions.flatMap(({ replicas }, index) =>
+    regions.slice(index + 1).map((region, offset): RegionRoundTrip => {
+      const trips = replicas.flatMap((from) => region.replicas.map((to) => roundTrip(network, from, to)));
       trips.sort((a, b) => a - b);
-      return { between: [at, at + 1 + behind], roundTrip: trips[Math.floor((trips.length - 1) / 2)] ?? ZERO };
+      return { between: [index, index + 1 + offset], roundTrip: trips[Math.floor((trips.length - 1) / 2)] ?? ZERO };
     }),
   );
 }
@@ -51,8 +51,8 @@ export function votersByDistance(
   leader: ReplicaId,
   voters = replicaIds(cluster.replicaCount),
 ): readonly ReplicaId[] {
-  const others = voters.filter((id) => id !== leader);
-  return [leader, ...others.sort((a, b) => roundTrip(network, leader, a) - roundTrip(network, leader, b) || a - b)];
+  const followers = voters.filter((id) => id !== leader);
+  return [leader, ...followers.sort((a, b) => roundTrip(network, leader, a) - roundTrip(network, leader, b) || a - b)];
 }
 
 /** The time until the first, second, third... replica has confirmed a write. The first replica is the leader itself. */

@@ -42,9 +42,9 @@ export interface QuorumTally extends Threshold {
   readonly reached: number;
 }
 
-function countAmong(among: Replicas, replicas: Replicas): number {
+function countAmong(electorate: Replicas, replicas: Replicas): number {
   let count = 0;
-  for (const id of among) if (replicas.includes(id)) count += 1;
+  for (const id of electorate) if (replicas.includes(id)) count += 1;
   return count;
 }
 
@@ -78,7 +78,7 @@ export interface LeaderState {
 /** The `coordinator` of a request is the leader or, in a leaderless cluster, the replica that the client asks. */
 export interface QuorumRules {
   /** The replicas that must store a write. */
-  writeQuorum(coordinator: ReplicaId, storing: Replicas): Quorum;
+  writeQuorum(coordinator: ReplicaId, writableReplicas: Replicas): Quorum;
   /** The replicas that must respond before `coordinator` answers a read or a search. */
   readQuorum(coordinator: ReplicaId): Quorum;
   /** The votes that a candidate needs. Empty in a cluster without elections. */
@@ -86,14 +86,14 @@ export interface QuorumRules {
   /** The replicas that must respond for a membership change to proceed. */
   membershipQuorum(): Quorum;
   /** True if `coordinator` can acknowledge a write for as long as it keeps its role. */
-  canAcknowledge(coordinator: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  canAcknowledge(coordinator: ReplicaId, reachable: Replicas, writableReplicas?: Replicas): boolean;
   /**
    * False if check quorum, a lease or the controller will make the leader step down. A follower that cannot store
    * entries stops responding.
    */
-  canKeepLeading(storing: Replicas, leader?: ReplicaId): boolean;
+  canKeepLeading(writableReplicas: Replicas, leader?: ReplicaId): boolean;
   /** True if `successor` is elected by `reachable` or appointed, and can then acknowledge writes. */
-  canFailOver(successor: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  canFailOver(successor: ReplicaId, reachable: Replicas, writableReplicas?: Replicas): boolean;
   /**
    * True if `replica` can keep answering reads and searches. `leader` is the leader that it follows, which may be
    * itself. With blocking read repair, a read by id may also have to wait for the write quorum.
@@ -124,7 +124,7 @@ export function mayDropAllFollowers(config: ClusterConfig): boolean {
 
 /** A majority of the voters and, during joint consensus, also of the previous voters. */
 export function majorityQuorumOf(members: Members): Quorum {
-  return voterSetsOf(members).map((among) => ({ among, needed: majorityOf(among.length) }));
+  return voterSetsOf(members).map((electorate) => ({ among: electorate, needed: majorityOf(electorate.length) }));
 }
 
 /** False if the read policy needs the leader itself, or contact with the leader, and `replica` cannot provide that. */
@@ -141,12 +141,13 @@ function mayAnswer(
 function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChanging }: LeaderState): QuorumRules {
   const voterSets = voterSetsOf(members);
   const majority = majorityQuorumOf(members);
-  const writeQuorum = (_: ReplicaId, storing: Replicas): Quorum => {
+  const writeQuorum = (_: ReplicaId, writableReplicas: Replicas): Quorum => {
     const isAlone =
-      isDegraded ?? (mayDegrade(config) && voterSets.some((voters) => countAmong(voters, storing) < voters.length));
-    const quorum = voterSets.map((among) => ({
-      among,
-      needed: isAlone ? 1 : replicasToAcknowledge(config, among.length),
+      isDegraded ??
+      (mayDegrade(config) && voterSets.some((voters) => countAmong(voters, writableReplicas) < voters.length));
+    const quorum = voterSets.map((electorate) => ({
+      among: electorate,
+      needed: isAlone ? 1 : replicasToAcknowledge(config, electorate.length),
     }));
     return isChanging ? [...quorum, ...majority] : quorum;
   };
@@ -162,20 +163,23 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
       case "linearizable":
         return config.rules.readConfirmation ? majority : [];
       case "quorum":
-        return voterSets.map((among) => ({ among, needed: scaleQuorum(config, config.readQuorum, among.length) }));
+        return voterSets.map((electorate) => ({
+          among: electorate,
+          needed: scaleQuorum(config, config.readQuorum, electorate.length),
+        }));
     }
   };
-  const canAcknowledge = (leader: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
-    meetsQuorum(writeQuorum(leader, storing), storing);
+  const canAcknowledge = (leader: ReplicaId, reachable: Replicas, writableReplicas = reachable): boolean =>
+    meetsQuorum(writeQuorum(leader, writableReplicas), writableReplicas);
   return {
     writeQuorum,
     readQuorum,
     electionQuorum: () => majority,
     membershipQuorum: () => majority,
     canAcknowledge,
-    canKeepLeading: (storing) => !config.rules.checkQuorum || meetsQuorum(majority, storing),
-    canFailOver: (successor, reachable, storing) =>
-      meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, storing),
+    canKeepLeading: (writableReplicas) => !config.rules.checkQuorum || meetsQuorum(majority, writableReplicas),
+    canFailOver: (successor, reachable, writableReplicas) =>
+      meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, writableReplicas),
     canRead: (replica, reachable, leader) =>
       mayAnswer(config, replica, reachable, leader) && meetsQuorum(readQuorum(), reachable),
   };
@@ -185,10 +189,10 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
   const { voters } = members;
   const minimum = minimumInSync(config, voters.length);
   const anyMinimum: Quorum = [{ among: allMembersOf(members), needed: minimum }];
-  const allOf = (among: Replicas): Quorum => [{ among, needed: Math.max(among.length, minimum) }];
+  const allOf = (electorate: Replicas): Quorum => [{ among: electorate, needed: Math.max(electorate.length, minimum) }];
   // An election among the controller's members only delays what these rules predict.
-  const connected = controller?.connectedAfterElection ?? controller?.connected;
-  const isConnected = (id: ReplicaId): boolean => connected?.includes(id) ?? true;
+  const connectedIds = controller?.connectedAfterElection ?? controller?.connected;
+  const isConnected = (id: ReplicaId): boolean => connectedIds?.includes(id) ?? true;
   const hasMajority = (running: Replicas): boolean =>
     controller?.majority === undefined || meetsQuorum([controller.majority], running);
   const minFollowers = minFollowersOf(config);
@@ -197,17 +201,17 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
   const hasStandby = allowsUncleanElection(config) || replicasToAcknowledge(config, voters.length) > 1;
   const isEligible = (id: ReplicaId): boolean => controller?.eligible.includes(id) ?? hasStandby;
   // The leader gives up on a follower that the controller declares down, unless the set would become too small.
-  const filterJoinable = (storing: Replicas): Replicas =>
-    storing.filter((id) => isConnected(id) || controller?.assignment.inSync.includes(id));
-  const inSyncQuorum = (leader: ReplicaId, storing: Replicas): Quorum => {
+  const filterJoinable = (writableReplicas: Replicas): Replicas =>
+    writableReplicas.filter((id) => isConnected(id) || controller?.assignment.inSync.includes(id));
+  const inSyncQuorum = (leader: ReplicaId, writableReplicas: Replicas): Quorum => {
     if (awaited !== undefined) return allOf(awaited);
-    if (controller === undefined || (isConnected(leader) && hasMajority(storing)))
+    if (controller === undefined || (isConnected(leader) && hasMajority(writableReplicas)))
       return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
     if (mayDropFollowers(config, voters.length)) return [{ among: controller.assignment.inSync, needed: minimum }];
     return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
   };
-  const writeQuorum = (leader: ReplicaId, storing: Replicas): Quorum => [
-    ...inSyncQuorum(leader, storing),
+  const writeQuorum = (leader: ReplicaId, writableReplicas: Replicas): Quorum => [
+    ...inSyncQuorum(leader, writableReplicas),
     ...enoughFollowers,
   ];
   const withoutController = raftRules(config, members, {});
@@ -220,17 +224,18 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
     readQuorum,
     electionQuorum: () => [],
     membershipQuorum: () => anyMinimum,
-    canAcknowledge: (leader, reachable, storing = reachable) => meetsQuorum(writeQuorum(leader, storing), storing),
-    canKeepLeading: (storing, leader = controller?.assignment.leader) =>
+    canAcknowledge: (leader, reachable, writableReplicas = reachable) =>
+      meetsQuorum(writeQuorum(leader, writableReplicas), writableReplicas),
+    canKeepLeading: (writableReplicas, leader = controller?.assignment.leader) =>
       leader === undefined ||
-      (isConnected(leader) && (hasMajority(storing) || config.controller?.lease === undefined)) ||
-      (config.controller?.failsafe === true && allMembersOf(members).every((id) => storing.includes(id))) ||
-      (config.controller?.lease === undefined && !storing.some((id) => isConnected(id) && isEligible(id))),
-    canFailOver: (successor, reachable, storing = reachable) =>
+      (isConnected(leader) && (hasMajority(writableReplicas) || config.controller?.lease === undefined)) ||
+      (config.controller?.failsafe === true && allMembersOf(members).every((id) => writableReplicas.includes(id))) ||
+      (config.controller?.lease === undefined && !writableReplicas.some((id) => isConnected(id) && isEligible(id))),
+    canFailOver: (successor, reachable, writableReplicas = reachable) =>
       isConnected(successor) &&
       hasMajority(reachable) &&
       isEligible(successor) &&
-      meetsQuorum(anyMinimum, filterJoinable(storing)) &&
+      meetsQuorum(anyMinimum, filterJoinable(writableReplicas)) &&
       meetsQuorum(enoughFollowers, reachable),
     canRead: (replica, reachable, leader) => {
       // A follower that cannot hear the controller does not know that it has left the set.
@@ -254,14 +259,18 @@ export function leaderlessThreshold(
   coordinator: ReplicaId,
   voters: Replicas,
   size: "writeQuorum" | "readQuorum",
-  excluded?: Replicas,
+  excludedIds?: Replicas,
 ): Threshold {
   const region = findQuorumRegion(config, coordinator);
-  const among = region === undefined ? voters : voters.filter((id) => region.replicas.includes(id));
-  const needed = scaleQuorum(config, config[size], voters.length);
-  if (excluded === undefined || countAmong(among, excluded) === 0) return { among, needed };
-  const remaining = among.filter((id) => !excluded.includes(id));
-  return { among: remaining, needed: Math.max(1, resizeQuorum(config, needed, among.length, remaining.length)) };
+  const electorate = region === undefined ? voters : voters.filter((id) => region.replicas.includes(id));
+  const requiredCount = scaleQuorum(config, config[size], voters.length);
+  if (excludedIds === undefined || countAmong(electorate, excludedIds) === 0)
+    return { among: electorate, needed: requiredCount };
+  const remaining = electorate.filter((id) => !excludedIds.includes(id));
+  return {
+    among: remaining,
+    needed: Math.max(1, resizeQuorum(config, requiredCount, electorate.length, remaining.length)),
+  };
 }
 
 /**
@@ -272,11 +281,11 @@ export function leaderlessWriteQuorum(
   config: ClusterConfig,
   members: Members,
   coordinator: ReplicaId,
-  excluded?: Replicas,
+  excludedIds?: Replicas,
 ): Quorum {
   const { learners } = members;
   const quorum = voterSetsOf(members).map((voters) =>
-    leaderlessThreshold(config, coordinator, voters, "writeQuorum", excluded),
+    leaderlessThreshold(config, coordinator, voters, "writeQuorum", excludedIds),
   );
   return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
 }
@@ -284,16 +293,16 @@ export function leaderlessWriteQuorum(
 /** The votes that the metadata's leader needs, as far as the options tell. */
 function metadataQuorumOf(cluster: ClusterConfig, members: Members): Quorum {
   if (cluster.metadata?.voters === undefined || cluster.shard !== undefined) return majorityQuorumOf(members);
-  const among = listMemberMachines({ cluster }, members.voters);
-  return [{ among, needed: majorityOf(among.length) }];
+  const electorate = listMemberMachines({ cluster }, members.voters);
+  return [{ among: electorate, needed: majorityOf(electorate.length) }];
 }
 
 function leaderlessRules(config: ClusterConfig, members: Members, { metadata, excluded }: LeaderState): QuorumRules {
   const options = metadataOf(config);
-  const connected = metadata?.connectedAfterElection ?? metadata?.connected;
+  const connectedIds = metadata?.connectedAfterElection ?? metadata?.connected;
   const hasMetadata = (coordinator: ReplicaId, reachable: Replicas): boolean =>
     options === undefined ||
-    (connected?.includes(coordinator) !== false &&
+    (connectedIds?.includes(coordinator) !== false &&
       meetsQuorum(metadata ? [metadata.majority] : metadataQuorumOf(config, members), reachable));
   const listExcluded = (coordinator: ReplicaId, reachable: Replicas): Replicas | undefined =>
     excluded === undefined && options?.excludeAfter !== undefined && hasMetadata(coordinator, reachable)
@@ -301,21 +310,24 @@ function leaderlessRules(config: ClusterConfig, members: Members, { metadata, ex
       : excluded;
   const writeQuorum = (coordinator: ReplicaId, reachable: Replicas): Quorum =>
     leaderlessWriteQuorum(config, members, coordinator, listExcluded(coordinator, reachable));
-  const readQuorum = (coordinator: ReplicaId, without = excluded): Quorum => [
-    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum", without),
+  const readQuorum = (coordinator: ReplicaId, ignoredReplicas = excluded): Quorum => [
+    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum", ignoredReplicas),
   ];
   const canRead = (coordinator: ReplicaId, reachable: Replicas): boolean =>
     meetsQuorum(readQuorum(coordinator, listExcluded(coordinator, reachable)), reachable);
-  const canAcknowledge = (coordinator: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
+  const canAcknowledge = (coordinator: ReplicaId, reachable: Replicas, writableReplicas = reachable): boolean =>
     hasMetadata(coordinator, reachable) &&
-    meetsQuorum(writeQuorum(coordinator, reachable), storing) &&
+    meetsQuorum(writeQuorum(coordinator, reachable), writableReplicas) &&
     (!asksBeforeWriting(config) || canRead(coordinator, reachable));
   return {
     writeQuorum,
     readQuorum,
     electionQuorum: () => [],
     membershipQuorum: () =>
-      voterSetsOf(members).map((among) => ({ among, needed: replicasToAcknowledge(config, among.length) })),
+      voterSetsOf(members).map((electorate) => ({
+        among: electorate,
+        needed: replicasToAcknowledge(config, electorate.length),
+      })),
     canAcknowledge,
     canKeepLeading: () => true,
     canFailOver: canAcknowledge,
@@ -343,16 +355,21 @@ export function quorumRulesAmong(config: ClusterConfig, voters: Replicas, leader
 }
 
 /** True if writes continue indefinitely among the connected replicas `group`, under `leader` or under a successor. */
-export function canSustainWrites(rules: QuorumRules, group: Replicas, leader?: ReplicaId, storing = group): boolean {
+export function canSustainWrites(
+  rules: QuorumRules,
+  group: Replicas,
+  leader?: ReplicaId,
+  writableReplicas = group,
+): boolean {
   return leader !== undefined && group.includes(leader)
-    ? rules.canKeepLeading(storing, leader) && rules.canAcknowledge(leader, group, storing)
-    : group.some((successor) => rules.canFailOver(successor, group, storing));
+    ? rules.canKeepLeading(writableReplicas, leader) && rules.canAcknowledge(leader, group, writableReplicas)
+    : group.some((successor) => rules.canFailOver(successor, group, writableReplicas));
 }
 
 /** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
 function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
-  const plain = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
-  return { ...config, leaderless: { ...leaderlessConfigOf(config), ...plain } };
+  const baseRules = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
+  return { ...config, leaderless: { ...leaderlessConfigOf(config), ...baseRules } };
 }
 
 /** The rules whose quorum a rolling restart protects. */

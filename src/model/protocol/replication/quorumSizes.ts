@@ -55,12 +55,12 @@ export function keepsWritesOnFailover(config: ClusterConfig): boolean {
  * be in one region.
  */
 export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
-  const copies = countGuaranteedCopies(config, voters);
-  if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
-  if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
-  const reads = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
+  const writeSize = countGuaranteedCopies(config, voters);
+  if (electsLeader(config)) return Math.max(writeSize, majorityOf(voters));
+  if (hasController(config)) return Math.max(writeSize, minFollowersOf(config) + 1);
+  const readSize = asksBeforeWriting(config) ? scaleQuorum(config, config.readQuorum, voters) : 0;
   // Any replica may be the next to fail, so those without a vote for the metadata add no tolerance.
-  const voting = Math.min(voters, config.metadata?.voters ?? voters);
-  const votes = metadataOf(config) && config.shard === undefined ? voters - voting + majorityOf(voting) : 0;
-  return Math.max(copies, findSmallestQuorum(config, reads, voters), votes);
+  const voterCount = Math.min(voters, config.metadata?.voters ?? voters);
+  const votes = metadataOf(config) && config.shard === undefined ? voters - voterCount + majorityOf(voterCount) : 0;
+  return Math.max(writeSize, findSmallestQuorum(config, readSize, voters), votes);
 }

@@ -84,6 +84,6 @@ export interface ShardedItems extends KnownItems {
 /** The buffers of `items` that can be transferred to another thread instead of being copied. */
 export function transferablesOf(items: Holdings | ShardedItems): ArrayBufferLike[] {
   const { news, truth } = items;
-  const own = "shards" in items ? [items.shards] : items.replicas.map(({ standings }) => standings);
-  return [news.positions, news.embeddings, truth, ...own].map(({ buffer }) => buffer);
+  const columns = "shards" in items ? [items.shards] : items.replicas.map(({ standings }) => standings);
+  return [news.positions, news.embeddings, truth, ...columns].map(({ buffer }) => buffer);
 }

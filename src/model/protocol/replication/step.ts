@@ -82,8 +82,8 @@ export function isImpaired(conditions: FaultConditions): boolean {
 
 /** An absent condition stays absent, because even an undefined field can change the run hash. */
 export function pickOwnConditions(conditions: FaultConditions): Partial<FaultConditions> {
-  const own = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].staysWithReplica && name in conditions);
-  return Object.fromEntries(own.map((name) => [name, conditions[name]]));
+  const portableNames = CONDITION_NAMES.filter((name) => CONDITION_TRAITS[name].staysWithReplica && name in conditions);
+  return Object.fromEntries(portableNames.map((name) => [name, conditions[name]]));
 }
 
 export type ReplicaInput =

@@ -52,7 +52,7 @@ export type PhaseKind =
   | "unknown";
 
 export function isLasting(kind: PhaseKind): boolean {
-  return LASTING_OBSTACLES.some((one) => one === kind);
+  return LASTING_OBSTACLES.some((lastingKind) => lastingKind === kind);
 }
 
 export interface OutagePhase extends TimeSpan {

@@ -35,8 +35,8 @@ export function listAwaitedReplicas(
   running: readonly { readonly replicaId: ReplicaId; readonly awaited?: readonly ReplicaId[] | undefined }[],
 ): readonly ReplicaId[] {
   if (outcome !== "pending" && outcome !== "unknown") return [];
-  const awaited = running.flatMap(({ replicaId, awaited = [] }) => (copies.includes(replicaId) ? awaited : []));
-  return [...new Set(awaited)].filter((id) => !copies.includes(id));
+  const awaitedIds = running.flatMap(({ replicaId, awaited = [] }) => (copies.includes(replicaId) ? awaited : []));
+  return [...new Set(awaitedIds)].filter((id) => !copies.includes(id));
 }
 
 /** One item in the answer to a client's search, with its fault if it has one. */

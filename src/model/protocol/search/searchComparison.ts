@@ -73,6 +73,6 @@ export interface PairedSearch {
 }
 
 /** The number of items that only one of two answers has. */
-export function countUnsharedItems(one: readonly string[], other: readonly string[]): number {
-  return 2 * new Set([...one, ...other]).size - one.length - other.length;
+export function countUnsharedItems(a: readonly string[], b: readonly string[]): number {
+  return 2 * new Set([...a, ...b]).size - a.length - b.length;
 }

@@ -28,8 +28,8 @@ export function searchTime(costs: SearchCosts, id: ReplicaId, k: number, isRebui
   const { scanTime = ZERO, visitTime = ZERO } = costs;
   const index = usableIndexOf(costs, id, isRebuilding);
   if (index === undefined) return scanTime;
-  const visiting = micros(visitTime * searchBreadth(index, k));
-  return scanTime === 0 ? visiting : earlier(visiting, scanTime);
+  const visitDuration = micros(visitTime * searchBreadth(index, k));
+  return scanTime === 0 ? visitDuration : earlier(visitDuration, scanTime);
 }
 
 /** True if searches take time on some replica, whether it searches exactly or with an index. */

@@ -61,9 +61,9 @@ export function findControllerObstacle(
   { eligible, connected, connectedAfterElection = connected }: ControllerFacts,
   running: readonly ReplicaId[],
 ): "leader" | "controller" | undefined {
-  const able = running.filter((id) => eligible.includes(id));
-  if (able.length === 0) return "leader";
-  return able.some((id) => connectedAfterElection.includes(id)) ? undefined : "controller";
+  const runningEligible = running.filter((id) => eligible.includes(id));
+  if (runningEligible.length === 0) return "leader";
+  return runningEligible.some((id) => connectedAfterElection.includes(id)) ? undefined : "controller";
 }
 
 /** The replica that leaves its shard when a replacement ends. */
@@ -72,7 +72,7 @@ export function leavingReplicaOf({ phase, copy, lost }: Rebuild): ReplicaId {
 }
 
 /** True for a replica that remains in its shard after the current replacement, `rebuild`. */
-export function isStaying(copy: ReplicaId, membership: Membership, rebuild: Rebuild | undefined): boolean {
-  if (rebuild !== undefined && copy === leavingReplicaOf(rebuild)) return false;
-  return membership === "voter" || copy === rebuild?.copy;
+export function isStaying(replica: ReplicaId, membership: Membership, rebuild: Rebuild | undefined): boolean {
+  if (rebuild !== undefined && replica === leavingReplicaOf(rebuild)) return false;
+  return membership === "voter" || replica === rebuild?.copy;
 }

@@ -4,29 +4,29 @@ import { isNearer, type Neighbour } from "../item.ts";
 import type { MergedAnswer } from "./shards.ts";
 
 /** The `k` nearest items across all shards, by descending score and then by id. */
-export function mergeNeighbours<Found extends Neighbour>(
-  parts: readonly { readonly shard: number; readonly neighbours: readonly Found[] }[],
+export function mergeNeighbours<Result extends Neighbour>(
+  parts: readonly { readonly shard: number; readonly neighbours: readonly Result[] }[],
   k: number,
-): readonly (Found & { readonly shard: number })[] {
-  const best: (Found & { readonly shard: number })[] = [];
+): readonly (Result & { readonly shard: number })[] {
+  const merged: (Result & { readonly shard: number })[] = [];
   for (const { shard, neighbours } of parts) {
     for (const neighbour of neighbours) {
-      const rank = 1 + best.findLastIndex((other) => !isNearer(neighbour, other));
+      const rank = 1 + merged.findLastIndex((entry) => !isNearer(neighbour, entry));
       // With many shards, few items get a place even for a while, so only those are copied.
       if (rank >= k) continue;
-      best.splice(rank, 0, withFields(neighbour, { shard }));
-      if (best.length > k) best.pop();
+      merged.splice(rank, 0, withFields(neighbour, { shard }));
+      if (merged.length > k) merged.pop();
     }
   }
-  return best;
+  return merged;
 }
 
-/** If a shard is silent, the search has no answer, or a partial one with `partialAnswers`. */
+/** If a shard is silent, the search has no answer, or a partial one with `allowsPartialAnswers`. */
 export function mergeOutcomes(
   parts: readonly { readonly outcome: "open" | MergedAnswer["parts"][number]["outcome"] }[],
-  partialAnswers: boolean,
+  allowsPartialAnswers: boolean,
 ): MergedAnswer["outcome"] {
   if (parts.some(({ outcome }) => outcome === "skipped")) return "skipped";
   if (parts.every(({ outcome }) => outcome === "answered" || outcome === "omitted")) return "whole";
-  return partialAnswers && parts.some(({ outcome }) => outcome === "answered") ? "partial" : "none";
+  return allowsPartialAnswers && parts.some(({ outcome }) => outcome === "answered") ? "partial" : "none";
 }

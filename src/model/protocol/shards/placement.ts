@@ -73,43 +73,45 @@ export function listRingPoints(
   machines: readonly MachineId[],
 ): readonly { readonly machine: MachineId; readonly at: number }[] {
   return machines
-    .flatMap((machine) => slots(virtualNodes).map((at) => ({ machine, at: hashOf(machineName(machine), seed, at) })))
+    .flatMap((machine) =>
+      slots(virtualNodes).map((virtualNode) => ({ machine, at: hashOf(machineName(machine), seed, virtualNode) })),
+    )
     .sort((a, b) => a.at - b.at || a.machine - b.machine);
 }
 
 /** Consistent hashing: for each shard, the machines in ring order from the shard's hash. */
-function ringPreferences(placing: PlacementRules, machines: readonly MachineId[]): FullPlacementTable {
-  const points = listRingPoints(placing, machines);
-  return slots(placing.count).map((shard) => {
-    const from = hashShard(shard, placing.seed);
+function ringPreferences(rules: PlacementRules, machines: readonly MachineId[]): FullPlacementTable {
+  const points = listRingPoints(rules, machines);
+  return slots(rules.count).map((shard) => {
+    const from = hashShard(shard, rules.seed);
     const first = points.findIndex(({ at }) => at >= from);
-    const order = new Set<MachineId>();
-    for (let step = 0; order.size < machines.length; step += 1) {
-      order.add(present(points[(Math.max(0, first) + step) % points.length], "a point on the ring").machine);
+    const preferenceOrder = new Set<MachineId>();
+    for (let step = 0; preferenceOrder.size < machines.length; step += 1) {
+      preferenceOrder.add(present(points[(Math.max(0, first) + step) % points.length], "a point on the ring").machine);
     }
-    return [...order];
+    return [...preferenceOrder];
   });
 }
 
 /** Each shard's machines, most preferred first; undefined for the "emptiest" strategy. */
-function machinePreferences(placing: PlacementRules, machines: readonly MachineId[]): FullPlacementTable | undefined {
-  const { placement, count, seed } = placing;
+function machinePreferences(rules: PlacementRules, machines: readonly MachineId[]): FullPlacementTable | undefined {
+  const { placement, count, seed } = rules;
   if (placement === "emptiest") return undefined;
-  if (placement === "ring") return ringPreferences(placing, machines);
+  if (placement === "ring") return ringPreferences(rules, machines);
   return slots(count).map((shard) => rotateFrom(machines, hashShard(shard, seed)));
 }
 
-function withoutEmpty(places: ShardPlacement): readonly MachineId[] {
-  return places.filter((machine) => machine !== undefined);
+function withoutEmpty(hosts: ShardPlacement): readonly MachineId[] {
+  return hosts.filter((machine) => machine !== undefined);
 }
 
 /** Counts the replicas on each machine while a placement is computed. */
 class MachineLoads {
   readonly #counts = new Map<MachineId, number>();
-  readonly #room: number;
+  readonly #capacity: number;
 
   constructor({ room = Number.POSITIVE_INFINITY }: PlacementRules, table: PlacementTable) {
-    this.#room = room;
+    this.#capacity = room;
     for (const machine of withoutEmpty(table.flat())) this.add(machine, 1);
   }
 
@@ -118,29 +120,30 @@ class MachineLoads {
   }
 
   hasRoom(machine: MachineId): boolean {
-    return this.of(machine) < this.#room;
+    return this.of(machine) < this.#capacity;
   }
 
-  add(machine: MachineId, copies: number): void {
-    this.#counts.set(machine, this.of(machine) + copies);
+  add(machine: MachineId, replicaCount: number): void {
+    this.#counts.set(machine, this.of(machine) + replicaCount);
   }
 }
 
-/** Number of the `others` that are in the zone of `machine`; 0 in a sharded cluster without zones. */
-function countInSameZone(placing: PlacementRules, others: readonly MachineId[], machine: MachineId): number {
-  const zone = zoneOf(placing, machine);
-  return zone === undefined ? 0 : others.filter((other) => zone.machines.includes(other)).length;
+/** Number of `otherMachines` that are in the zone of `machine`; 0 in a sharded cluster without zones. */
+function countInSameZone(rules: PlacementRules, otherMachines: readonly MachineId[], machine: MachineId): number {
+  const zone = zoneOf(rules, machine);
+  return zone === undefined ? 0 : otherMachines.filter((otherMachine) => zone.machines.includes(otherMachine)).length;
 }
 
 /** The first of `machines` with the lowest ranks. A later rank decides only where the earlier ones are equal. */
 function minByRanks(machines: readonly MachineId[], ranks: (machine: MachineId) => readonly number[]) {
-  let best: { readonly machine: MachineId; readonly own: readonly number[] } | undefined;
+  let bestCandidate: { readonly machine: MachineId; readonly own: readonly number[] } | undefined;
   for (const machine of machines) {
-    const own = ranks(machine);
-    const at = own.findIndex((rank, place) => rank !== best?.own[place]);
-    if (best === undefined || (own[at] ?? 0) < (best.own[at] ?? 0)) best = { machine, own };
+    const machineRanks = ranks(machine);
+    const index = machineRanks.findIndex((rank, position) => rank !== bestCandidate?.own[position]);
+    if (bestCandidate === undefined || (machineRanks[index] ?? 0) < (bestCandidate.own[index] ?? 0))
+      bestCandidate = { machine, own: machineRanks };
   }
-  return best?.machine;
+  return bestCandidate?.machine;
 }
 
 /**
@@ -148,24 +151,27 @@ function minByRanks(machines: readonly MachineId[], ranks: (machine: MachineId) 
  * another zone has fewer of the shard's replicas.
  */
 function pickEligibleMachines(
-  placing: PlacementRules,
-  orders: FullPlacementTable,
-  before: FullPlacementTable | undefined,
-  reaches: Reachability,
+  rules: PlacementRules,
+  preferences: FullPlacementTable,
+  previousTable: FullPlacementTable | undefined,
+  canReach: Reachability,
 ): FullPlacementTable {
-  const loads = new MachineLoads(placing, before ?? []);
-  return orders.map((order, shard) => {
-    const had = before?.[shard] ?? [];
+  const loads = new MachineLoads(rules, previousTable ?? []);
+  return preferences.map((preference, shard) => {
+    const previousMachines = previousTable?.[shard] ?? [];
     const isAble = (machine: MachineId) =>
-      had.includes(machine) || (reaches(machine, machine) && loads.hasRoom(machine));
-    const chosen: MachineId[] = [];
-    for (const _ of slots(placing.copies)) {
-      const free = order.filter((machine) => !chosen.includes(machine));
-      const next = minByRanks(free, (machine) => [isAble(machine) ? 0 : 1, countInSameZone(placing, chosen, machine)]);
-      if (next !== undefined) chosen.push(next);
+      previousMachines.includes(machine) || (canReach(machine, machine) && loads.hasRoom(machine));
+    const chosenMachines: MachineId[] = [];
+    for (const _ of slots(rules.copies)) {
+      const freeMachines = preference.filter((machine) => !chosenMachines.includes(machine));
+      const next = minByRanks(freeMachines, (machine) => [
+        isAble(machine) ? 0 : 1,
+        countInSameZone(rules, chosenMachines, machine),
+      ]);
+      if (next !== undefined) chosenMachines.push(next);
     }
-    for (const machine of chosen) if (!had.includes(machine)) loads.add(machine, 1);
-    return chosen;
+    for (const machine of chosenMachines) if (!previousMachines.includes(machine)) loads.add(machine, 1);
+    return chosenMachines;
   });
 }
 
@@ -184,91 +190,101 @@ interface RebalanceContext {
  * reachable shards and followers. A machine that is down is a last resort.
  */
 function balanceReplicas(
-  placing: PlacementRules,
+  rules: PlacementRules,
   table: FullPlacementTable,
   { machines, leads, reaches, fixed }: RebalanceContext,
 ): FullPlacementTable {
-  const placed = table.map((copies) => [...copies]);
-  const open = placed.map((copies, shard) => ({ copies, shard })).filter(({ shard }) => !fixed.includes(shard));
-  const loads = new MachineLoads(placing, table);
-  const give = (copies: MachineId[], from: MachineId, to: MachineId) => {
-    copies[copies.indexOf(from)] = to;
+  const newTable = table.map((hosts) => [...hosts]);
+  const movableShards = newTable
+    .map((hosts, shard) => ({ copies: hosts, shard }))
+    .filter(({ shard }) => !fixed.includes(shard));
+  const loads = new MachineLoads(rules, table);
+  const moveReplica = (hosts: MachineId[], from: MachineId, to: MachineId) => {
+    hosts[hosts.indexOf(from)] = to;
     loads.add(from, -1);
     loads.add(to, 1);
   };
   /** How a move changes the number of the shard's other replicas in the moved replica's zone. */
-  const crowding = (copies: readonly MachineId[], from: MachineId, to: MachineId) => {
-    const others = copies.filter((machine) => machine !== from);
-    return countInSameZone(placing, others, to) - countInSameZone(placing, others, from);
+  const zoneCrowdingChange = (hosts: readonly MachineId[], from: MachineId, to: MachineId) => {
+    const otherMachines = hosts.filter((machine) => machine !== from);
+    return countInSameZone(rules, otherMachines, to) - countInSameZone(rules, otherMachines, from);
   };
-  const freeOf = (copies: readonly MachineId[]) => machines.filter((machine) => !copies.includes(machine));
-  for (const { copies } of open) {
-    for (const gone of copies.filter((machine) => !machines.includes(machine))) {
+  const freeOf = (hosts: readonly MachineId[]) => machines.filter((machine) => !hosts.includes(machine));
+  for (const { copies } of movableShards) {
+    for (const removedMachine of copies.filter((machine) => !machines.includes(machine))) {
       const to = minByRanks(freeOf(copies), (machine) => [
-        reaches(gone, machine) ? 0 : reaches(machine, machine) ? 1 : 2,
+        reaches(removedMachine, machine) ? 0 : reaches(machine, machine) ? 1 : 2,
         loads.hasRoom(machine) ? 0 : 1,
-        crowding(copies, gone, machine),
+        zoneCrowdingChange(copies, removedMachine, machine),
         loads.of(machine),
       ]);
-      if (to !== undefined) give(copies, gone, to);
+      if (to !== undefined) moveReplica(copies, removedMachine, to);
     }
   }
-  for (const { copies, shard } of placing.zones === undefined ? [] : open) {
+  for (const { copies, shard } of rules.zones === undefined ? [] : movableShards) {
     for (const from of copies.toSorted((a, b) => Number(leads[shard] === a) - Number(leads[shard] === b))) {
-      const apart = freeOf(copies).filter(
-        (to) => crowding(copies, from, to) < 0 && reaches(from, to) && loads.hasRoom(to),
+      const lessCrowdedMachines = freeOf(copies).filter(
+        (to) => zoneCrowdingChange(copies, from, to) < 0 && reaches(from, to) && loads.hasRoom(to),
       );
-      const to = minByRanks(apart, (machine) => [crowding(copies, from, machine), loads.of(machine)]);
-      if (to !== undefined) give(copies, from, to);
+      const to = minByRanks(lessCrowdedMachines, (machine) => [
+        zoneCrowdingChange(copies, from, machine),
+        loads.of(machine),
+      ]);
+      if (to !== undefined) moveReplica(copies, from, to);
     }
   }
   for (;;) {
     const byLoad = machines.toSorted((a, b) => loads.of(a) - loads.of(b) || a - b);
     const fullestFirst = machines.toSorted((a, b) => loads.of(b) - loads.of(a) || a - b);
     const movable = (from: MachineId, to: MachineId) =>
-      open.filter(({ copies }) => copies.includes(from) && !copies.includes(to) && crowding(copies, from, to) <= 0);
+      movableShards.filter(
+        ({ copies }) => copies.includes(from) && !copies.includes(to) && zoneCrowdingChange(copies, from, to) <= 0,
+      );
     const isUneven = (from: MachineId, to: MachineId) =>
       loads.of(from) - loads.of(to) >= 2 && reaches(from, to) && movable(from, to).length > 0;
-    const from = fullestFirst.find((one) => byLoad.some((other) => isUneven(one, other)));
-    const to = from && byLoad.find((other) => isUneven(from, other));
-    if (from === undefined || to === undefined) return placed;
-    const worthOf = (copies: readonly MachineId[], shard: number) =>
-      (copies.every((machine) => machine === from || reaches(machine, to)) ? 2 : 0) + (leads[shard] === from ? 0 : 1);
-    const [best] = movable(from, to)
+    const from = fullestFirst.find((machine) => byLoad.some((otherMachine) => isUneven(machine, otherMachine)));
+    const to = from && byLoad.find((otherMachine) => isUneven(from, otherMachine));
+    if (from === undefined || to === undefined) return newTable;
+    const worthOf = (hosts: readonly MachineId[], shard: number) =>
+      (hosts.every((machine) => machine === from || reaches(machine, to)) ? 2 : 0) + (leads[shard] === from ? 0 : 1);
+    const [bestMove] = movable(from, to)
       .map(({ copies, shard }) => ({ copies, worth: worthOf(copies, shard) }))
       .sort((a, b) => b.worth - a.worth);
-    give(present(best, "a copy that can move").copies, from, to);
+    moveReplica(present(bestMove, "a copy that can move").copies, from, to);
   }
 }
 
-/** Assigns a shard's replicas to the `wanted` machines. A replica that is already on such a machine stays there. */
-function assignWithFewestMoves(places: ShardPlacement, wanted: readonly MachineId[]): ShardPlacement {
-  const coming = wanted.filter((machine) => !places.includes(machine));
-  return places.map((machine) =>
-    machine === undefined || wanted.includes(machine) ? machine : (coming.shift() ?? machine),
+/** Assigns a shard's replicas to `targetMachines`. A replica that is already on such a machine stays there. */
+function assignWithFewestMoves(hosts: ShardPlacement, targetMachines: readonly MachineId[]): ShardPlacement {
+  const addedMachines = targetMachines.filter((machine) => !hosts.includes(machine));
+  return hosts.map((machine) =>
+    machine === undefined || targetMachines.includes(machine) ? machine : (addedMachines.shift() ?? machine),
   );
 }
 
 /**
- * Computes the machine of every replica. `before` is the current placement, and `leads` gives each leader's machine;
- * initially r1 leads each shard. By default, all configured machines are up and connected, and no shard is `fixed`.
+ * Computes the machine of every replica. `previousTable` is the current placement, and `leaderMachines` gives each
+ * leader's machine; initially r1 leads each shard. By default, all configured machines are up and connected, and
+ * `fixedShards` is empty.
  */
 export function computePlacement(
-  placing: PlacementRules,
-  machines = replicaIds(placing.machines),
-  before?: FullPlacementTable,
-  leads: LeaderMachines = (before ?? []).map(([first]) => first),
-  reaches = ALL_REACHABLE,
-  fixed: readonly number[] = [],
+  rules: PlacementRules,
+  machines = replicaIds(rules.machines),
+  previousTable?: FullPlacementTable,
+  leaderMachines: LeaderMachines = (previousTable ?? []).map(([first]) => first),
+  canReach = ALL_REACHABLE,
+  fixedShards: readonly number[] = [],
 ): FullPlacementTable {
-  const orders = machinePreferences(placing, machines);
-  if (orders !== undefined) {
-    const table = pickEligibleMachines(placing, orders, before, reaches);
-    return before?.map((places, shard) => withoutEmpty(assignWithFewestMoves(places, table[shard] ?? []))) ?? table;
+  const preferences = machinePreferences(rules, machines);
+  if (preferences !== undefined) {
+    const table = pickEligibleMachines(rules, preferences, previousTable, canReach);
+    return (
+      previousTable?.map((hosts, shard) => withoutEmpty(assignWithFewestMoves(hosts, table[shard] ?? []))) ?? table
+    );
   }
-  const table = before ?? slots(placing.count).map((shard) => rotateFrom(machines, shard).slice(0, placing.copies));
-  const first = before === undefined ? table.map(([machine]) => machine) : leads;
-  return balanceReplicas(placing, table, { machines, leads: first, reaches, fixed });
+  const table = previousTable ?? slots(rules.count).map((shard) => rotateFrom(machines, shard).slice(0, rules.copies));
+  const first = previousTable === undefined ? table.map(([machine]) => machine) : leaderMachines;
+  return balanceReplicas(rules, table, { machines, leads: first, reaches: canReach, fixed: fixedShards });
 }
 
 /** The current state of a sharded cluster's machines and replicas. */
@@ -289,34 +305,36 @@ export interface PlacementState {
  * is no such machine, the replica keeps its old assignment.
  */
 export function placeMissingReplicas(
-  placing: PlacementRules,
+  rules: PlacementRules,
   { machines, table, missing, leads, reaches }: PlacementState,
 ): PlacementTable {
   if (missing.length === 0) return table;
-  const able = machines.filter(({ isLeaving, isPaused }) => !isLeaving && !isPaused).map(({ id }) => id);
-  const orders = able.length === 0 ? undefined : machinePreferences(placing, able);
-  const loads = new MachineLoads(placing, table);
-  return table.map((places, shard) => {
-    const healed = [...places];
-    const lost = missing.filter((one) => one.shard === shard);
-    const left = withoutEmpty(places.filter((_, slot) => !lost.some(({ copy }) => slotOf(copy) === slot)));
-    const sender = left.find((machine) => machine === leads[shard]) ?? left[0];
-    const holders = [...left];
-    for (const { copy, obstacle } of lost) {
+  const availableMachines = machines.filter(({ isLeaving, isPaused }) => !isLeaving && !isPaused).map(({ id }) => id);
+  const preferences = availableMachines.length === 0 ? undefined : machinePreferences(rules, availableMachines);
+  const loads = new MachineLoads(rules, table);
+  return table.map((hosts, shard) => {
+    const healedMachines = [...hosts];
+    const lostReplicas = missing.filter((replica) => replica.shard === shard);
+    const remainingMachines = withoutEmpty(
+      hosts.filter((_, slot) => !lostReplicas.some(({ copy }) => slotOf(copy) === slot)),
+    );
+    const sender = remainingMachines.find((machine) => machine === leads[shard]) ?? remainingMachines[0];
+    const holders = [...remainingMachines];
+    for (const { copy, obstacle } of lostReplicas) {
       if (sender === undefined || (obstacle !== undefined && obstacle !== "room")) continue;
-      const free = (orders?.[shard] ?? able).filter(
-        (to) => !places.includes(to) && !holders.includes(to) && loads.hasRoom(to) && reaches(sender, to),
+      const freeMachines = (preferences?.[shard] ?? availableMachines).filter(
+        (to) => !hosts.includes(to) && !holders.includes(to) && loads.hasRoom(to) && reaches(sender, to),
       );
-      const to = minByRanks(free, (one) => [
-        countInSameZone(placing, holders, one),
-        orders === undefined ? loads.of(one) : 0,
+      const to = minByRanks(freeMachines, (machine) => [
+        countInSameZone(rules, holders, machine),
+        preferences === undefined ? loads.of(machine) : 0,
       ]);
       if (to === undefined) continue;
-      healed[slotOf(copy)] = to;
+      healedMachines[slotOf(copy)] = to;
       holders.push(to);
       loads.add(to, 1);
     }
-    return healed;
+    return healedMachines;
   });
 }
 
@@ -324,32 +342,37 @@ export function placeMissingReplicas(
  * The placement that rebalancing aims for. A move continues if its destination is still wanted. Healing has priority: a
  * missing replica counts towards its replacement's machine, and nothing else in its shard moves.
  */
-export function computeTargetPlacement(placing: PlacementRules, standing: PlacementState): PlacementTable {
-  const { machines, table, moves, missing, rebuilds, leads, reaches } = standing;
-  const staying = machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  const fixed = [...missing, ...rebuilds].map(({ shard }) => shard);
+export function computeTargetPlacement(rules: PlacementRules, placementState: PlacementState): PlacementTable {
+  const { machines, table, moves, missing, rebuilds, leads, reaches } = placementState;
+  const remainingMachines = machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const fixedShards = [...missing, ...rebuilds].map(({ shard }) => shard);
   /** The placement after the continuing moves. A move always continues once its replica has stopped. */
   const heading = (from: PlacementTable, goesOn: (to: MachineId, shard: number) => boolean) =>
-    from.map((places, shard) =>
-      places.map((machine, slot) => {
-        const move = moves.find((one) => one.shard === shard && slotOf(one.copy) === slot && one.phase !== "waits");
+    from.map((hosts, shard) =>
+      hosts.map((machine, slot) => {
+        const move = moves.find(
+          (candidate) => candidate.shard === shard && slotOf(candidate.copy) === slot && candidate.phase !== "waits",
+        );
         if (move === undefined) return machine;
-        return move.phase === "stopped" || (!fixed.includes(shard) && goesOn(move.to, shard)) ? move.to : machine;
+        return move.phase === "stopped" || (!fixedShards.includes(shard) && goesOn(move.to, shard)) ? move.to : machine;
       }),
     );
-  const before = heading(placeMissingReplicas(placing, standing), (to) => staying.includes(to)).map(withoutEmpty);
+  const startingTable = heading(placeMissingReplicas(rules, placementState), (to) =>
+    remainingMachines.includes(to),
+  ).map(withoutEmpty);
   // A machine with a missing replica only appears to be empty, because that replica is counted elsewhere.
-  const doubtful = [...missing.map(({ machine }) => machine), ...rebuilds.map(({ from }) => from)];
-  const takes: Reachability = (from, to) => !doubtful.includes(to) && reaches(from, to);
-  const wanted = computePlacement(placing, staying, before, leads, takes, fixed);
-  return heading(table, (to, shard) => wanted[shard]?.includes(to) === true).map((places, shard) =>
-    fixed.includes(shard) ? places : assignWithFewestMoves(places, wanted[shard] ?? []),
+  const suspectMachines = [...missing.map(({ machine }) => machine), ...rebuilds.map(({ from }) => from)];
+  const canReceive: Reachability = (from, to) => !suspectMachines.includes(to) && reaches(from, to);
+  const targetTable = computePlacement(rules, remainingMachines, startingTable, leads, canReceive, fixedShards);
+  return heading(table, (to, shard) => targetTable[shard]?.includes(to) === true).map((hosts, shard) =>
+    fixedShards.includes(shard) ? hosts : assignWithFewestMoves(hosts, targetTable[shard] ?? []),
   );
 }
 
 /** The number of replicas that must move to get from `before` to `after`. */
 export function countMovedReplicas(before: PlacementTable, after: PlacementTable): number {
-  return after.flatMap((places, shard) => withoutEmpty(places).filter((one) => !before[shard]?.includes(one))).length;
+  return after.flatMap((hosts, shard) => withoutEmpty(hosts).filter((machine) => !before[shard]?.includes(machine)))
+    .length;
 }
 
 /**
@@ -357,33 +380,37 @@ export function countMovedReplicas(before: PlacementTable, after: PlacementTable
  * cluster's own strategy and for `emptiest`, if all machines are up. For the other strategies it is an expected value.
  */
 export function estimateMovesByStrategy(
-  placing: PlacementRules,
+  rules: PlacementRules,
   table: PlacementTable,
   before: readonly MachineId[],
   after: readonly MachineId[],
 ): Readonly<Record<Placement, number>> {
-  const { count, copies, placement: own } = placing;
-  const most = Math.max(before.length, after.length);
-  const moved = (placement: Placement) => {
-    const way = { ...placing, placement };
-    const dealt = placement === own ? table.map(withoutEmpty) : computePlacement(way, before);
-    return countMovedReplicas(dealt, computePlacement(way, after, dealt));
+  const { count, copies, placement: currentStrategy } = rules;
+  const machineCount = Math.max(before.length, after.length);
+  const countMoves = (placement: Placement) => {
+    const strategyRules = { ...rules, placement };
+    const startingTable =
+      placement === currentStrategy ? table.map(withoutEmpty) : computePlacement(strategyRules, before);
+    return countMovedReplicas(startingTable, computePlacement(strategyRules, after, startingTable));
   };
   const expected = {
     // On average, each machine of the larger cluster hosts an equal share of the replicas.
-    ring: (count * copies) / most,
+    ring: (count * copies) / machineCount,
     // A hash modulo n and modulo n + 1 gives independent results.
-    modulo: count * copies * (1 - copies / most),
+    modulo: count * copies * (1 - copies / machineCount),
   };
-  return { emptiest: moved("emptiest"), ...expected, [own]: moved(own) };
+  return { emptiest: countMoves("emptiest"), ...expected, [currentStrategy]: countMoves(currentStrategy) };
 }
 
-/** Where modulo placement would put the replicas: on the initial machines (`before`), and on `machines` (`after`). */
+/**
+ * Where modulo placement would put the replicas: on the initial machines (`previousTable`), and on `machines`
+ * (`after`).
+ */
 export function computeModuloPlacements(
-  placing: PlacementRules,
+  rules: PlacementRules,
   machines: readonly MachineId[],
 ): { readonly before: FullPlacementTable; readonly after: FullPlacementTable } {
-  const modulo: PlacementRules = { ...placing, placement: "modulo" };
-  const before = computePlacement(modulo);
-  return { before, after: computePlacement(modulo, machines, before) };
+  const modulo: PlacementRules = { ...rules, placement: "modulo" };
+  const previousTable = computePlacement(modulo);
+  return { before: previousTable, after: computePlacement(modulo, machines, previousTable) };
 }

@@ -23,6 +23,6 @@ export interface ClusterCapacity extends ShardedClusterSize {
 export type MeasureCapacities = (
   config: RunConfig,
   sizes: readonly ShardedClusterSize[],
-  tell: (worth: ClusterCapacity) => void,
+  onCapacity: (capacity: ClusterCapacity) => void,
   givenUp?: AbortSignalLike,
 ) => Promise<void>;

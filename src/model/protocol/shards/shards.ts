@@ -95,8 +95,10 @@ export function withMachine(config: ShardsConfig, machine: MachineId, running: r
   if (zones === undefined || zoneOf(config, machine) !== undefined) return config;
   const sizeOf = ({ machines }: MachineZone) => machines.filter((id) => running.includes(id)).length;
   const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-  const grown = zones.map((zone) => (zone === smallest ? { ...zone, machines: [...zone.machines, machine] } : zone));
-  return { ...config, zones: grown };
+  const updatedZones = zones.map((zone) =>
+    zone === smallest ? { ...zone, machines: [...zone.machines, machine] } : zone,
+  );
+  return { ...config, zones: updatedZones };
 }
 
 /** The zones without the machines that {@link withMachine} has added. */
@@ -179,21 +181,23 @@ export function sideToJoin(
   groups: readonly (readonly Address[])[],
   machines: readonly MachineId[],
 ): readonly MachineId[] {
-  const rest = machines.filter((machine) => !groups.some((group) => group.includes(machine)));
-  if (rest.length > 0) return rest;
+  const unlistedMachines = machines.filter((machine) => !groups.some((group) => group.includes(machine)));
+  if (unlistedMachines.length > 0) return unlistedMachines;
   const sides = groups.map((group) => machines.filter((machine) => group.includes(machine)));
   const [largest = []] = sides.sort((a, b) => b.length - a.length || Math.max(...b) - Math.max(...a));
   return largest;
 }
 
-/** A replica's machine at the time `at`, derived from its current machine `now` and the completed moves. */
+/** A replica's machine at the time `at`, derived from `currentMachine` and the completed moves. */
 export function machineAt(
-  arrived: readonly MoveEvent[],
+  arrivals: readonly MoveEvent[],
   { shard, copy }: Pick<MoveEvent, "shard" | "copy">,
   at: Micros,
-  now: MachineId,
+  currentMachine: MachineId,
 ): MachineId {
-  return arrived.find((one) => one.shard === shard && one.copy === copy && one.at > at)?.from ?? now;
+  return (
+    arrivals.find((event) => event.shard === shard && event.copy === copy && event.at > at)?.from ?? currentMachine
+  );
 }
 
 /** What the replicas of one shard are called on the page. */
@@ -279,9 +283,11 @@ export interface ProbeCoverage {
 
 /** Share of the store's items in the shards that a search asked, from 0 to 1; always 1 if items are divided by hash. */
 export function shareOfItemsSearched({ near = [], parts }: Pick<MergedAnswer, "near" | "parts">): number {
-  const all = near.reduce((sum, { items }) => sum + items, 0);
-  const asked = near.filter(({ shard }) => parts.some((part) => part.shard === shard && part.outcome !== "omitted"));
-  return all === 0 ? 1 : asked.reduce((sum, { items }) => sum + items, 0) / all;
+  const totalItems = near.reduce((sum, { items }) => sum + items, 0);
+  const queriedShards = near.filter(({ shard }) =>
+    parts.some((part) => part.shard === shard && part.outcome !== "omitted"),
+  );
+  return totalItems === 0 ? 1 : queriedShards.reduce((sum, { items }) => sum + items, 0) / totalItems;
 }
 
 /**
@@ -290,13 +296,15 @@ export function shareOfItemsSearched({ near = [], parts }: Pick<MergedAnswer, "n
  */
 export function probeResults(answers: readonly Pick<MergedAnswer, "near">[]): readonly ProbeCoverage[] {
   const surveys = answers.flatMap(({ near }) => (near === undefined ? [] : [near]));
-  const total = (shards: readonly NearShard[], of: "items" | "nearest") =>
-    shards.reduce((sum, shard) => sum + shard[of], 0);
-  const mean = (asked: number, of: "items" | "nearest") => {
-    const shares = surveys.map((near) => total(near.slice(0, asked), of) / Math.max(1, total(near, of)));
+  const total = (shards: readonly NearShard[], field: "items" | "nearest") =>
+    shards.reduce((sum, shard) => sum + shard[field], 0);
+  const mean = (queriedCount: number, field: "items" | "nearest") => {
+    const shares = surveys.map(
+      (survey) => total(survey.slice(0, queriedCount), field) / Math.max(1, total(survey, field)),
+    );
     return shares.reduce((sum, share) => sum + share, 0) / surveys.length;
   };
-  return (surveys[0] ?? []).map((_, at) => ({ read: mean(at + 1, "items"), recall: mean(at + 1, "nearest") }));
+  return (surveys[0] ?? []).map((_, index) => ({ read: mean(index + 1, "items"), recall: mean(index + 1, "nearest") }));
 }
 
 /** Counts of a sharded cluster's searches, by the quality of the answer. */
