@@ -5,10 +5,14 @@ import { niceAxisMax } from "./timeline/laneScales.ts";
 /** Returns the value that a chart shows for a point; null when the point has none. */
 export type PointAccessor = (point: SeriesPoint) => number | null;
 
-/** The upper end of a common scale for the values of all runs, but at least `least`. */
-export function sharedAxisMax(runs: readonly (readonly SeriesPoint[])[], read: PointAccessor, least: number): number {
-  const top = runs.flat().reduce((most, point) => Math.max(most, read(point) ?? 0), 0);
-  return niceAxisMax(top, least);
+/** The upper end of a common scale for the values of all runs, but at least `minimum`. */
+export function sharedAxisMax(
+  runs: readonly (readonly SeriesPoint[])[],
+  readValue: PointAccessor,
+  minimum: number,
+): number {
+  const top = runs.flat().reduce((max, point) => Math.max(max, readValue(point) ?? 0), 0);
+  return niceAxisMax(top, minimum);
 }
 
 /** The vertical scale of a chart: linear, or logarithmic, which shows both milliseconds and seconds well. */
@@ -24,14 +28,14 @@ interface ChartPlane {
 
 /** The height of a value as a share of the chart. The logarithmic scale uses `value + 1`, to have 0 at the bottom. */
 export function heightFraction(value: number, { top, scale }: Pick<ChartPlane, "top" | "scale">): number {
-  const share = scale === "even" ? value / top : Math.log(1 + value) / Math.log(1 + top);
-  return Math.min(1, Math.max(0, share));
+  const fraction = scale === "even" ? value / top : Math.log(1 + value) / Math.log(1 + top);
+  return Math.min(1, Math.max(0, fraction));
 }
 
-/** The line of one run as an SVG path. It is interrupted where `read` returns null. */
+/** The line of one run as an SVG path. It is interrupted where `readValue` returns null. */
 export function seriesPath(
   points: readonly SeriesPoint[],
-  read: PointAccessor,
+  readValue: PointAccessor,
   span: ComparedSpan,
   plane: ChartPlane,
 ): string {
@@ -39,7 +43,7 @@ export function seriesPath(
   let isOpen = false;
   let path = "";
   for (const point of points) {
-    const value = read(point);
+    const value = readValue(point);
     if (value === null) {
       isOpen = false;
       continue;

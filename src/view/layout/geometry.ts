@@ -28,9 +28,9 @@ export function distance(a: Point, b: Point): number {
   return Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 }
 
-/** The point on the line from `a` to `b` at `share` of its length, from 0 to 1. */
-export function interpolatePoint(a: Point, b: Point, share: number): Point {
-  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+/** The point on the line from `a` to `b` at `fraction` of its length, from 0 to 1. */
+export function interpolatePoint(a: Point, b: Point, fraction: number): Point {
+  return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
 export function midpoint(a: Point, b: Point): Point {
@@ -49,18 +49,18 @@ export function direction(a: Point, b: Point): Point {
   return length < 1e-9 ? { x: 0, y: -1 } : { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
 }
 
-/** The point moved by `by` CSS pixels in the direction of the unit vector `unit`. */
-export function movePoint(point: Point, unit: Point, by: number): Point {
-  return { x: point.x + unit.x * by, y: point.y + unit.y * by };
+/** The point moved by `length` CSS pixels in the direction of the unit vector `unit`. */
+export function movePoint(point: Point, unit: Point, length: number): Point {
+  return { x: point.x + unit.x * length, y: point.y + unit.y * length };
 }
 
 export function centreOf(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** The box with each side moved outwards by `by` CSS pixels. */
-export function inflateBox(box: Box, by: number): Box {
-  return { x: box.x - by, y: box.y - by, width: box.width + 2 * by, height: box.height + 2 * by };
+/** The box with each side moved outwards by `length` CSS pixels. */
+export function inflateBox(box: Box, length: number): Box {
+  return { x: box.x - length, y: box.y - length, width: box.width + 2 * length, height: box.height + 2 * length };
 }
 
 /** The area in which two boxes overlap, in square CSS pixels. */
@@ -93,8 +93,8 @@ export function distanceToBox(point: Point, box: Box): number {
 
 export function distanceToSegment(point: Point, { a, b }: Segment): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const share = clampBetween(0, ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 1);
-  return Math.sqrt((a.x + share * dx - point.x) ** 2 + (a.y + share * dy - point.y) ** 2);
+  const fraction = clampBetween(0, ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 1);
+  return Math.sqrt((a.x + fraction * dx - point.x) ** 2 + (a.y + fraction * dy - point.y) ** 2);
 }
 
 /** Twice the signed area of triangle a-b-c. Positive if `c` is to the right of the line from `a` to `b` on screen. */
@@ -131,8 +131,8 @@ export function segmentIntersectsBox(segment: Segment, box: Box): boolean {
   if (Math.max(a.y, b.y) < box.y || Math.min(a.y, b.y) > box.y + box.height) return false;
   // Otherwise the segment intersects the box unless all four corners are on one side of it.
   const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const off = dx * (box.y + box.height / 2 - a.y) - dy * (box.x + box.width / 2 - a.x);
-  return 2 * Math.abs(off) <= Math.abs(dx) * box.height + Math.abs(dy) * box.width;
+  const offsetFromLine = dx * (box.y + box.height / 2 - a.y) - dy * (box.x + box.width / 2 - a.x);
+  return 2 * Math.abs(offsetFromLine) <= Math.abs(dx) * box.height + Math.abs(dy) * box.width;
 }
 
 /** The corners of a box, clockwise. */
@@ -147,7 +147,7 @@ export function cornersOf({ x, y, width, height }: Box): readonly Point[] {
 
 /** The straight lines that connect each point with the next one. */
 export function segmentsOf(points: readonly Point[]): readonly Segment[] {
-  return points.slice(1).map((b, at) => ({ a: points[at] ?? b, b }));
+  return points.slice(1).map((b, index) => ({ a: points[index] ?? b, b }));
 }
 
 /** The point at which a ray leaves the box. The ray begins at `start` inside the box and has the direction `unit`. */
@@ -163,8 +163,8 @@ export function edgeTowards(box: Box, target: Point): Point {
   return rayToEdge(centre, direction(centre, target), box);
 }
 
-export function clampBetween(least: number, value: number, most: number): number {
-  return Math.max(least, Math.min(value, most));
+export function clampBetween(min: number, value: number, max: number): number {
+  return Math.max(min, Math.min(value, max));
 }
 
 /** A box of this size with its centre at a point. */
@@ -174,9 +174,9 @@ export function boxCentredAt({ x, y }: Point, { width, height }: Pick<Box, "widt
 
 /** The smallest box around the points, of which there must be at least one. */
 export function boundsOf(points: readonly Point[]): Box {
-  const [across, down] = [points.map(({ x }) => x), points.map(({ y }) => y)];
-  const [x, y] = [Math.min(...across), Math.min(...down)];
-  return { x, y, width: Math.max(...across) - x, height: Math.max(...down) - y };
+  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
 }
 
 /** The larger of the horizontal and vertical gaps between two boxes. Negative if they overlap. */
@@ -188,17 +188,17 @@ export function gapBetween(a: Box, b: Box): number {
  * Returns a segment for every pair of points. Its ends are the original objects, so they can be compared by identity.
  */
 export function linesBetween<End extends Point>(points: readonly End[]): readonly { a: End; b: End }[] {
-  return points.flatMap((a, at) => points.slice(at + 1).map((b) => ({ a, b })));
+  return points.flatMap((a, index) => points.slice(index + 1).map((b) => ({ a, b })));
 }
 
 /** Points along a line through `corners`, `step` apart, with both of its ends. */
 export function pointsAlong(corners: readonly Point[], step: number): readonly Point[] {
   const points: Point[] = [];
-  let ahead = 0;
+  let nextOffset = 0;
   for (const { a, b } of segmentsOf(corners)) {
     const length = distance(a, b);
-    for (; ahead < length; ahead += step) points.push(interpolatePoint(a, b, ahead / length));
-    ahead -= length;
+    for (; nextOffset < length; nextOffset += step) points.push(interpolatePoint(a, b, nextOffset / length));
+    nextOffset -= length;
   }
   return [...points, ...corners.slice(-1)];
 }
@@ -206,8 +206,8 @@ export function pointsAlong(corners: readonly Point[], step: number): readonly P
 /** Points on a circle, at most `step` apart. */
 export function pointsAround({ x, y }: Point, radius: number, step: number): readonly Point[] {
   const count = Math.ceil((2 * Math.PI * radius) / step);
-  return Array.from({ length: count }, (_, at) => {
-    const angle = (2 * Math.PI * at) / count;
+  return Array.from({ length: count }, (_, index) => {
+    const angle = (2 * Math.PI * index) / count;
     return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
   });
 }

@@ -13,17 +13,17 @@ export const OWN_NAMES: ShardNames = { names: [], moves: [] };
 /** Returns undefined for a replica that keeps its own name. */
 type ReplicaNamer = (id: ReplicaId) => string | undefined;
 
-let shown = OWN_NAMES;
+let currentNames = OWN_NAMES;
 /** Replaces the names at the playhead while one text is written. */
 let override: ReplicaNamer | undefined;
 
 /** The store calls this before it notifies its other subscribers. */
 export function setShownNames(names: ShardNames): void {
-  shown = names;
+  currentNames = names;
 }
 
 function nameReplica(id: ReplicaId): string | undefined {
-  return override === undefined ? shown.names[slotOf(id)] : override(id);
+  return override === undefined ? currentNames.names[slotOf(id)] : override(id);
 }
 
 /** The name of a member of the cluster or shard that is shown: `r1`, `m4`, `c2`. */
@@ -36,28 +36,28 @@ export function withShownNames(message: string): string {
   return renameReplicas(message, nameReplica);
 }
 
-function nameWith<Text>(namer: ReplicaNamer, describe: () => Text): Text {
-  const before = override;
+function withNamer<Text>(namer: ReplicaNamer, describe: () => Text): Text {
+  const previousOverride = override;
   override = namer;
   try {
     return describe();
   } finally {
-    override = before;
+    override = previousOverride;
   }
 }
 
 /** Calls `describe` for something whose replica ids are the ids of machines, such as a command to a sharded cluster. */
 export function nameAsMachines<Text>(describe: () => Text): Text {
-  return nameWith(machineName, describe);
+  return withNamer(machineName, describe);
 }
 
 /** Calls `describe` for something in a shard that is not open, whose replicas have these names. */
 export function nameAsListed<Text>(names: readonly (string | undefined)[], describe: () => Text): Text {
-  return nameWith((id) => names[slotOf(id)], describe);
+  return withNamer((id) => names[slotOf(id)], describe);
 }
 
 /** Calls `describe` for something that happened at `at`, when a replica may have been on another machine. */
 export function nameAsOf<Text>(at: number | undefined, describe: () => Text): Text {
-  if (at === undefined || shown.moves.length === 0 || override === machineName) return describe();
-  return nameWith((id) => nameReplicaAt(shown, id, micros(Math.round(at))), describe);
+  if (at === undefined || currentNames.moves.length === 0 || override === machineName) return describe();
+  return withNamer((id) => nameReplicaAt(currentNames, id, micros(Math.round(at))), describe);
 }

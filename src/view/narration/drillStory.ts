@@ -29,18 +29,18 @@ function narrateWrongAnswer(
       sentence: `Searches silently leave out shard ${shardName(shard)}.`,
       reason: `${onlyIsolated ? "Isolated clients" : "Clients"} reach none of its replicas, but get no error.`,
     };
-  const returned = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
-  const name = [...returned, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
+  const returnedNeighbours = comparison?.answers.find((answer) => answer.replicaId === replicaId)?.neighbours ?? [];
+  const name = [...returnedNeighbours, ...(comparison?.truth ?? [])].find(({ id }) => id === itemId)?.item.payload.name;
   if (comparison !== undefined && name === undefined) return undefined;
   const item = name === undefined ? "an item" : `“${name}”`;
-  const finding = {
+  const findingText = {
     missing: `It silently leaves out ${item}`,
     deleted: `It returns ${item} after its deletion`,
     outdated: `It returns an old version of ${item}`,
   }[flaw];
   return {
     sentence: `${member} gives a wrong answer.`,
-    reason: `${finding}${onlyIsolated ? " for isolated clients" : ""}.`,
+    reason: `${findingText}${onlyIsolated ? " for isolated clients" : ""}.`,
   };
 }
 
@@ -54,14 +54,14 @@ export function withDrillResult(story: Story, state: ViewState): Story {
   const link = leavesShard && story.step ? { more: story.step } : {};
   const next = moments.find(({ at }) => at > now);
   const step: StoryButton = next ? { label: next.label, action: { kind: "seek", at: next.at } } : TABLE_BUTTON;
-  const wrong = selectShownWrongAnswer(state);
-  const finding = wrong && narrateWrongAnswer(wrong, state);
-  if (finding !== undefined) return { ...finding, ...link, step };
+  const wrongAnswer = selectShownWrongAnswer(state);
+  const wrongAnswerStory = wrongAnswer && narrateWrongAnswer(wrongAnswer, state);
+  if (wrongAnswerStory !== undefined) return { ...wrongAnswerStory, ...link, step };
   // Above the search panel, there is room only for a few words, and the run's card has the cause.
-  const isOfSearch = isPreviewShown(state);
+  const isAboutSearch = isPreviewShown(state);
   if (next === undefined) {
     const conclusion = story.namesRemedy && result.wrongAnswer === undefined ? story.reason : cause;
-    const reason = isOfSearch ? "The tabs show each replica’s answer now." : (conclusion ?? scenario?.about ?? "");
+    const reason = isAboutSearch ? "The tabs show each replica’s answer now." : (conclusion ?? scenario?.about ?? "");
     return { sentence: headline, reason, ...link, step };
   }
   if (now >= agreesAt) return { ...AGREEMENT_STORY, ...link, step };
@@ -77,7 +77,7 @@ export function withDrillResult(story: Story, state: ViewState): Story {
     outage && state.shard === undefined && now >= outage.from ? outage.phases.find(({ to }) => now < to) : undefined;
   return {
     sentence: story.sentence,
-    reason: phase === undefined || isOfSearch ? story.reason : phase.text,
+    reason: phase === undefined || isAboutSearch ? story.reason : phase.text,
     ...(story.warnsOfLoss && { warnsOfLoss: true }),
     ...link,
     step,

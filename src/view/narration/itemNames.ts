@@ -13,14 +13,14 @@ export interface ItemNameContext {
 const MAX_NAME_CHARS = 40;
 
 /** Name and id of an item: "Linen shirt (p-042)"; the id alone when it has no name. */
-export function formatItem(id: string, { itemName }: ItemNameContext, written?: string): string {
-  const name = written ?? itemName?.(id) ?? id;
+export function formatItem(id: string, { itemName }: ItemNameContext, writtenName?: string): string {
+  const name = writtenName ?? itemName?.(id) ?? id;
   return name === id ? id : `${truncateName(name, MAX_NAME_CHARS)} (${id})`;
 }
 
 /** Only the name, "Linen shirt", for an item whose id was mentioned before. */
-export function formatItemName(id: string, { itemName }: ItemNameContext, written?: string): string {
-  return truncateName(written ?? itemName?.(id) ?? id, MAX_NAME_CHARS);
+export function formatItemName(id: string, { itemName }: ItemNameContext, writtenName?: string): string {
+  return truncateName(writtenName ?? itemName?.(id) ?? id, MAX_NAME_CHARS);
 }
 
 /** The name that a write gives to its item. Undefined for colours, whose name is their id. */

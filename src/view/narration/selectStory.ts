@@ -43,9 +43,9 @@ export function isComputingRun({ opening, travelled }: Pick<ViewState, "opening"
 
 function narrateFailure({ failure }: StoryState): Story | undefined {
   if (failure === undefined) return undefined;
-  const who = failure.replicaId === undefined ? "" : `: ${nameOf(failure.replicaId)} failed`;
+  const failureSuffix = failure.replicaId === undefined ? "" : `: ${nameOf(failure.replicaId)} failed`;
   return {
-    sentence: `The run has stopped${who}.`,
+    sentence: `The run has stopped${failureSuffix}.`,
     reason: "This is an internal error, not something you did. The run is frozen where it stopped.",
     question: "Does it happen again?",
     step: { label: "Restart run", action: { kind: "restart" } },
@@ -86,8 +86,8 @@ function nameLostRegions(story: Story, facts: StoryState): Story {
 function buildStory(facts: StoryState): Story {
   const { config, replicas } = facts;
   if (config === undefined || replicas.length === 0) return STARTING_STORY;
-  const stopped = narrateFailure(facts);
-  if (stopped !== undefined) return stopped;
+  const failureStory = narrateFailure(facts);
+  if (failureStory !== undefined) return failureStory;
   if (isComputingRun(facts)) return COMPUTING_STORY;
   if (facts.sharded !== undefined) return summarizeShardedCluster(facts.sharded);
   const outage = narratePowerOutage(facts);

@@ -41,8 +41,8 @@ export function createRemoveButton(replicaId: ReplicaId): StoryButton {
 }
 
 /** Cancels the membership request with this number. */
-export function createCancelButton(order: number, label = "Cancel change"): StoryButton {
-  return createCommandButton(label, { kind: "cancelOrder", order });
+export function createCancelButton(requestId: number, label = "Cancel change"): StoryButton {
+  return createCommandButton(label, { kind: "cancelOrder", order: requestId });
 }
 
 /** Forces one replica to form a cluster on its own, as a last resort. */
@@ -86,8 +86,11 @@ export function createIsolateButton(replicaId: ReplicaId, clients: readonly Clie
 
 /** Isolates a region's replicas together with their clients. */
 export function createIsolateRegionButton(region: Region, clients: readonly ClientSummary[]): StoryButton {
-  const shops = clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId);
-  return createRealTimeButton("Isolate that region", { kind: "partition", groups: [[...region.replicas, ...shops]] });
+  const clientIds = clients.filter((client) => isClientInRegion(client, region)).map(({ clientId }) => clientId);
+  return createRealTimeButton("Isolate that region", {
+    kind: "partition",
+    groups: [[...region.replicas, ...clientIds]],
+  });
 }
 
 /** Makes every write wait for a majority of replicas. */
@@ -124,9 +127,9 @@ export function createExplainButton(label: string, { at, sequence }: ClusterEven
   return { label, action: { kind: "why", question: { kind: "fact", at, sequence } } };
 }
 
-/** Asks how a write was lost, with a button that explains the `loss` event. */
-export function suggestExplainingLoss(loss: ClusterEvent): StorySuggestion {
-  return { question: "How could that happen?", step: createExplainButton("Explain the loss", loss) };
+/** Asks how a write was lost, with a button that explains the `lossEvent` event. */
+export function suggestExplainingLoss(lossEvent: ClusterEvent): StorySuggestion {
+  return { question: "How could that happen?", step: createExplainButton("Explain the loss", lossEvent) };
 }
 
 export function createGuaranteesButton(): StoryButton {

@@ -41,12 +41,12 @@ const MAX_WAIT_SECONDS = 10;
 /** The virtual time that a client needs to time out on one replica and complete a write on another. */
 const CLIENT_FAILOVER_SECONDS = 2.5;
 
-/** Offers faster playback if `wait` virtual seconds would take longer than {@link MAX_WAIT_SECONDS}. */
+/** Offers faster playback if `waitSeconds` virtual seconds would take longer than {@link MAX_WAIT_SECONDS}. */
 export function offerSpeedUp(
   { facts: { playbackRate } }: StoryContext,
-  wait = CLIENT_FAILOVER_SECONDS,
+  waitSeconds = CLIENT_FAILOVER_SECONDS,
 ): StoryButton | undefined {
-  if (wait / playbackRate <= MAX_WAIT_SECONDS) return undefined;
+  if (waitSeconds / playbackRate <= MAX_WAIT_SECONDS) return undefined;
   return playbackRate < 1
     ? { label: "Continue at real speed", action: { kind: "play", rate: 1 } }
     : { label: "Continue ten times faster", action: { kind: "play", rate: 10 * playbackRate } };

@@ -33,12 +33,12 @@ const WORKLOAD_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
 /** Selects the events up to the playhead, and the commands among them that changed the cluster. */
 export function selectStoryHistory({ feed, travelled }: Pick<RunState, "feed" | "travelled">): StoryHistory {
   const events = feed.filter(({ sequence }) => sequence <= travelled.fact);
-  const done = events.flatMap((event): readonly ExecutedCommand[] => {
+  const executedCommands = events.flatMap((event): readonly ExecutedCommand[] => {
     const { fact } = event;
     if (fact.kind !== "commandDone" || WORKLOAD_COMMANDS.has(fact.command.kind)) return [];
     return [{ event, command: fact.command, isOwn: fact.by === undefined }];
   });
-  return { events, done };
+  return { events, done: executedCommands };
 }
 
 export function isPartitionCommand(command: Command): boolean {
@@ -53,10 +53,10 @@ export function disablesReplica(command: Command): boolean {
 /** Returns the sides of the last partition once it has healed. Undefined if it affected only a single link. */
 export function getHealedPartition(
   { done }: StoryHistory,
-  cuts: readonly unknown[],
+  blockedLinks: readonly unknown[],
 ): readonly (readonly Address[])[] | undefined {
   const last = done.findLast(({ command }) => isPartitionCommand(command))?.command;
-  if (last === undefined || cuts.length > 0) return undefined;
+  if (last === undefined || blockedLinks.length > 0) return undefined;
   if (last.kind === "partition") return last.groups;
   return last.kind === "isolate" ? [[last.replicaId]] : undefined;
 }
@@ -67,9 +67,11 @@ export function hasExecuted({ done }: StoryHistory, matches: (command: Command) 
 
 /** Returns the last lost write, unless a command without `revealsLoss` has followed it. */
 export function findRecentLoss({ events, done }: StoryHistory): ClusterEvent | undefined {
-  const loss = events.findLast(({ fact }) => fact.kind === "writeLost");
+  const lossEvent = events.findLast(({ fact }) => fact.kind === "writeLost");
   const last = done.findLast(({ command: { kind } }) => !(isFaultKind(kind) && FAULT_DISPLAY[kind].revealsLoss));
-  return loss === undefined || (last !== undefined && last.event.sequence > loss.sequence) ? undefined : loss;
+  return lossEvent === undefined || (last !== undefined && last.event.sequence > lossEvent.sequence)
+    ? undefined
+    : lossEvent;
 }
 
 /** The event with which `leader` won its last election; undefined when the list of events no longer has it. */

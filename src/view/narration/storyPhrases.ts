@@ -19,8 +19,8 @@ export function spellNumber(value: number): string {
 }
 
 /** A number in words with its noun: "one shard", "two shards". */
-export function spellQuantity(value: number, one: string, many = `${one}s`): string {
-  return `${spellNumber(value)} ${value === 1 ? one : many}`;
+export function spellQuantity(value: number, singular: string, pluralForm = `${singular}s`): string {
+  return `${spellNumber(value)} ${value === 1 ? singular : pluralForm}`;
 }
 
 export function formatReplicaCount(value: number): string {
@@ -44,8 +44,8 @@ export function isOrAre({ length }: readonly unknown[]): string {
 
 /** Returns one clause for each non-empty group of replicas, such as "r2 is down". */
 export function describeReplicaStates(...groups: readonly (readonly [readonly ReplicaSummary[], string])[]): string[] {
-  return groups.flatMap(([who, how]) =>
-    who.length === 0 ? [] : [`${formatReplicaNames(who)} ${isOrAre(who)} ${how}`],
+  return groups.flatMap(([replicas, stateText]) =>
+    replicas.length === 0 ? [] : [`${formatReplicaNames(replicas)} ${isOrAre(replicas)} ${stateText}`],
   );
 }
 
@@ -67,16 +67,16 @@ export function formatStageNames(addresses: readonly Address[]): string {
 }
 
 /** Refers to clients by the replicas that they are attached to. */
-export function formatClientsByReplica(shops: ClientRefs, clients: readonly ClientSummary[]): string {
-  const ids = shops.map(({ clientId }) => clientId);
+export function formatClientsByReplica(selectedClients: ClientRefs, clients: readonly ClientSummary[]): string {
+  const ids = selectedClients.map(({ clientId }) => clientId);
   const homes = clients.filter(({ clientId }) => ids.includes(clientId)).map(({ home }) => home);
-  const beside = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${shownName(home)}'s`);
-  return `${formatList(beside)} ${homes.length === 1 ? "client" : "clients"}`;
+  const homeNames = [...new Set(homes)].sort((a, b) => a - b).map((home) => `${shownName(home)}'s`);
+  return `${formatList(homeNames)} ${homes.length === 1 ? "client" : "clients"}`;
 }
 
 /** Describes clients that are waiting to time out on an unreachable replica. */
-export function describeWaitingClients(shops: ClientRefs, clients: readonly ClientSummary[]): string {
-  return `${formatClientsByReplica(shops, clients)} will time out and then try another replica.`;
+export function describeWaitingClients(selectedClients: ClientRefs, clients: readonly ClientSummary[]): string {
+  return `${formatClientsByReplica(selectedClients, clients)} will time out and then try another replica.`;
 }
 
 /** The name of a product in quotes, shortened to fit into a sentence. */
@@ -96,14 +96,14 @@ export function acknowledgesAtOnce(config: ClusterConfig): boolean {
 
 /** Returns a replica's clients, or else the first client, so that isolating the replica always affects some client. */
 export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly ClientSummary[]): readonly ClientSummary[] {
-  const own = clients.filter(({ home }) => home === replicaId);
-  return own.length > 0 ? own : clients.slice(0, 1);
+  const homeClients = clients.filter(({ home }) => home === replicaId);
+  return homeClients.length > 0 ? homeClients : clients.slice(0, 1);
 }
 
 /** A sentence such as "Quorum: 3 of 4." */
 export function describeRequiredReplicas(config: ClusterConfig, voters: number): string {
-  const voting = metadataOf(config)?.voters ?? voters;
-  if (voting < voters) return `Metadata voters: ${voting} of ${voters}.`;
+  const voterCount = metadataOf(config)?.voters ?? voters;
+  if (voterCount < voters) return `Metadata voters: ${voterCount} of ${voters}.`;
   const label = metadataOf(config) === undefined ? "Quorum" : "Nodes needed";
   return voters === 1
     ? "One replica holds all the data."
@@ -111,6 +111,6 @@ export function describeRequiredReplicas(config: ClusterConfig, voters: number):
 }
 
 /** Says how many replicas may fail: "tolerates no failures", "tolerates one failure". */
-export function describeTolerableFailures(spare: number): string {
-  return `tolerates ${spellQuantity(spare, "failure")}`;
+export function describeTolerableFailures(tolerableFailures: number): string {
+  return `tolerates ${spellQuantity(tolerableFailures, "failure")}`;
 }

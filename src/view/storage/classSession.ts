@@ -3,17 +3,17 @@ import { type Roster, rosterSchema } from "../../data/classroom/classMessages.ts
 import { PRESENCE_TIMEOUT_MS } from "../../data/classroom/limits.ts";
 import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
 
-const ADDRESS_ITEM = "replicascope-class-address";
-const ROSTER_ITEM = "replicascope-class-roster";
+const ADDRESS_STORAGE_KEY = "replicascope-class-address";
+const ROSTER_STORAGE_KEY = "replicascope-class-roster";
 
 export function savePreferredAddress(address: string): void {
-  trySetLocalItem(ADDRESS_ITEM, new URL(address).hostname);
+  trySetLocalItem(ADDRESS_STORAGE_KEY, new URL(address).hostname);
 }
 
 /** Moves the address that the lecturer chose to the front, if this computer still has it. */
 export function sortByPreference(addresses: readonly string[]): readonly string[] {
-  const preferred = tryLocalStorage()?.getItem(ADDRESS_ITEM);
-  const rank = (address: string): number => (new URL(address).hostname === preferred ? 0 : 1);
+  const preferredAddress = tryLocalStorage()?.getItem(ADDRESS_STORAGE_KEY);
+  const rank = (address: string): number => (new URL(address).hostname === preferredAddress ? 0 : 1);
   return addresses.toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -25,12 +25,12 @@ export interface ReceivedRoster {
 }
 
 export function saveRoster(received: ReceivedRoster | undefined): void {
-  if (received === undefined) tryLocalStorage()?.removeItem(ROSTER_ITEM);
-  else trySetLocalItem(ROSTER_ITEM, JSON.stringify(received));
+  if (received === undefined) tryLocalStorage()?.removeItem(ROSTER_STORAGE_KEY);
+  else trySetLocalItem(ROSTER_STORAGE_KEY, JSON.stringify(received));
 }
 
 export function loadRoster(): ReceivedRoster | undefined {
-  const text = tryLocalStorage()?.getItem(ROSTER_ITEM);
+  const text = tryLocalStorage()?.getItem(ROSTER_STORAGE_KEY);
   if (!text) return undefined;
   try {
     const { roster, key, at } = JSON.parse(text);

@@ -1,21 +1,23 @@
 /** Stores which lessons the user has completed and what they guessed, but not whether the guesses were correct. */
 import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
 
-const KEY = "replicascope-course";
+const STORAGE_KEY = "replicascope-course";
 
 /** The user's guesses as text, keyed by lesson name. */
 type CompletedLessons = Readonly<Record<string, readonly string[]>>;
 
 function isProgress(value: unknown): value is CompletedLessons {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  return Object.values(value).every((said) => Array.isArray(said) && said.every((one) => typeof one === "string"));
+  return Object.values(value).every(
+    (answers) => Array.isArray(answers) && answers.every((answer) => typeof answer === "string"),
+  );
 }
 
 /** Returns an empty record if storage is unavailable or its content is invalid. */
 export function loadCompletedLessons(): CompletedLessons {
   try {
-    const known: unknown = JSON.parse(tryLocalStorage()?.getItem(KEY) ?? "{}");
-    return isProgress(known) ? known : {};
+    const stored: unknown = JSON.parse(tryLocalStorage()?.getItem(STORAGE_KEY) ?? "{}");
+    return isProgress(stored) ? stored : {};
   } catch {
     return {};
   }
@@ -23,5 +25,5 @@ export function loadCompletedLessons(): CompletedLessons {
 
 /** Marks a lesson as completed. Returns false if that could not be stored. */
 export function saveCompletedLesson(name: string, guesses: readonly string[]): boolean {
-  return trySetLocalItem(KEY, JSON.stringify({ ...loadCompletedLessons(), [name]: guesses }));
+  return trySetLocalItem(STORAGE_KEY, JSON.stringify({ ...loadCompletedLessons(), [name]: guesses }));
 }

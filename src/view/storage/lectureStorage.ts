@@ -14,13 +14,13 @@ export function loadLectureText(id: string): string | undefined {
 }
 
 /** Stores the state of a lecture as `text`, and removes lectures that are over. True if the browser has stored it. */
-export function storeLecture(id: string, text: string, isOver: (text: string) => boolean): boolean {
+export function storeLecture(id: string, text: string, hasEnded: (text: string) => boolean): boolean {
   const storage = tryLocalStorage();
   if (storage === undefined) return false;
   try {
-    const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
+    const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? "");
     for (const key of keys) {
-      if (key.startsWith(PREFIX) && isOver(storage.getItem(key) ?? "")) storage.removeItem(key);
+      if (key.startsWith(PREFIX) && hasEnded(storage.getItem(key) ?? "")) storage.removeItem(key);
     }
     storage.setItem(PREFIX + id, text);
     return true;

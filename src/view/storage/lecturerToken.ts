@@ -28,7 +28,7 @@ export function importLecturerTokenFromUrl(): void {
   const key = /^#lead=([0-9a-f]{32})$/.exec(location.hash)?.[1];
   if (key === undefined) return;
   dropFragment();
-  const fallbacks = [getLecturerToken(), ...readFallbacks()].filter((other) => other !== undefined && other !== key);
+  const fallbacks = [getLecturerToken(), ...readFallbacks()].filter((token) => token !== undefined && token !== key);
   trySetLocalItem(FALLBACKS_STORAGE_KEY, fallbacks.slice(0, MAX_FALLBACKS).join(" "));
   inMemoryToken = trySetLocalItem(STORAGE_KEY, key) ? undefined : key;
 }
@@ -37,8 +37,8 @@ export function importLecturerTokenFromUrl(): void {
 export function discardLecturerToken(refused: string): void {
   if (getLecturerToken() !== refused) return;
   inMemoryToken = undefined;
-  const [next, ...rest] = readFallbacks();
-  trySetLocalItem(FALLBACKS_STORAGE_KEY, rest.join(" "));
+  const [next, ...otherTokens] = readFallbacks();
+  trySetLocalItem(FALLBACKS_STORAGE_KEY, otherTokens.join(" "));
   if (next === undefined) tryLocalStorage()?.removeItem(STORAGE_KEY);
   else trySetLocalItem(STORAGE_KEY, next);
 }

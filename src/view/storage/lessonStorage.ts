@@ -16,7 +16,7 @@ export interface StoredLesson {
 
 export function loadStoredLessons(storage: LessonStorage | undefined = tryLocalStorage()): readonly StoredLesson[] {
   if (storage === undefined) return [];
-  const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
+  const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? "");
   return keys
     .filter((key) => key.startsWith(PREFIX))
     .toSorted()
@@ -28,15 +28,15 @@ export function storeLesson(
   { id, text }: StoredLesson,
   storage: LessonStorage | undefined = tryLocalStorage(),
 ): string | undefined {
-  const rescue = "Download its file, or it will be lost when you close this page.";
-  if (storage === undefined) return `This browser cannot save lessons. ${rescue}`;
+  const advice = "Download its file, or it will be lost when you close this page.";
+  if (storage === undefined) return `This browser cannot save lessons. ${advice}`;
   try {
     storage.setItem(PREFIX + id, text);
     return undefined;
   } catch (error) {
     const isFull = isStorageFull(error);
-    const why = isFull ? "This browser has no space left for lessons." : "This browser could not save this lesson.";
-    return `${why} ${rescue}${isFull ? " Then delete others under Lessons." : ""}`;
+    const reason = isFull ? "This browser has no space left for lessons." : "This browser could not save this lesson.";
+    return `${reason} ${advice}${isFull ? " Then delete others under Lessons." : ""}`;
   }
 }
 

@@ -57,8 +57,8 @@ export class RunStorage {
   ): Promise<RunStorage> {
     const connection = await ReconnectingDatabase.open(() =>
       openDB<RunSchema>(name, 1, {
-        upgrade: (fresh) => {
-          fresh.createObjectStore("runs", { keyPath: "id" });
+        upgrade: (newDatabase) => {
+          newDatabase.createObjectStore("runs", { keyPath: "id" });
         },
         // Close the connection so that another tab can upgrade or delete the database.
         blocking: (_current, _blocked, { target }) => target instanceof IDBDatabase && target.close(),
@@ -81,9 +81,10 @@ export class RunStorage {
    * Stores a run. If storage is full, calls `freeSpace`, then evicts autosaves, then throws {@link StorageFullError}.
    */
   async put(run: StoredRun): Promise<void> {
-    const others = (await this.#autosaves()).filter(({ id }) => id !== run.id);
-    const most = run.kind === "auto" ? MAX_AUTOSAVES - 1 : MAX_AUTOSAVES;
-    for (const { id } of others.splice(0, Math.max(0, others.length - most))) await this.delete(id);
+    const otherAutosaves = (await this.#autosaves()).filter(({ id }) => id !== run.id);
+    const maxAutosaves = run.kind === "auto" ? MAX_AUTOSAVES - 1 : MAX_AUTOSAVES;
+    for (const { id } of otherAutosaves.splice(0, Math.max(0, otherAutosaves.length - maxAutosaves)))
+      await this.delete(id);
     for (;;) {
       try {
         await this.#connection.use((database) => database.put("runs", run));
@@ -91,7 +92,7 @@ export class RunStorage {
       } catch (error) {
         if (!isStorageFull(error)) throw error;
         if (await this.#freeSpace()) continue;
-        const oldest = others.shift();
+        const oldest = otherAutosaves.shift();
         if (oldest === undefined) throw new StorageFullError(error);
         await this.delete(oldest.id);
       }

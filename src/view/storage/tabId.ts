@@ -13,7 +13,7 @@ interface TabLocks {
   readonly request: (
     name: string,
     options: { readonly ifAvailable: true },
-    hold: (lock: Lock | null) => Promise<void>,
+    holdLock: (lock: Lock | null) => Promise<void>,
   ) => Promise<unknown>;
 }
 
@@ -74,22 +74,22 @@ export function createTabIdStorage(): TabPlatform["storage"] {
 function tryLockId(id: string, locks: TabPlatform["locks"]): Promise<boolean> {
   if (locks === undefined) return Promise.resolve(true);
   return new Promise((resolve) => {
-    const hold = (lock: Lock | null): Promise<void> => {
+    const holdLock = (lock: Lock | null): Promise<void> => {
       resolve(lock !== null);
       // The promise never resolves, so the lock is held as long as the tab exists.
       return lock === null ? Promise.resolve() : new Promise(() => undefined);
     };
-    locks.request(`replicascope-${id}`, { ifAvailable: true }, hold).catch(() => resolve(true));
+    locks.request(`replicascope-${id}`, { ifAvailable: true }, holdLock).catch(() => resolve(true));
   });
 }
 
-/** Returns this tab's previous id if `reuseId` is set and no other tab holds it. Otherwise claims a new id. */
-export async function claimTabId({ storage, locks, freshId }: TabPlatform, reuseId: boolean): Promise<string> {
-  const former = reuseId ? readTabId(storage) : undefined;
-  const id = former !== undefined && (await tryLockId(former, locks)) ? former : freshId();
+/** Returns this tab's previous id if `shouldReuseId` is set and no other tab holds it. Otherwise claims a new id. */
+export async function claimTabId({ storage, locks, freshId }: TabPlatform, shouldReuseId: boolean): Promise<string> {
+  const formerId = shouldReuseId ? readTabId(storage) : undefined;
+  const id = formerId !== undefined && (await tryLockId(formerId, locks)) ? formerId : freshId();
   // A new id must be stored before its lock is taken: a moment later the browser may be at another entry of its history.
   storeTabId(storage, id);
-  if (id !== former) await tryLockId(id, locks);
+  if (id !== formerId) await tryLockId(id, locks);
   return id;
 }
 

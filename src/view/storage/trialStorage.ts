@@ -40,7 +40,7 @@ function isIntact({ id, json, checksum }: StoredTrial): boolean {
 
 function openTrialDatabase(): Promise<Database> {
   return openDB<TrialSchema>(TRIAL_DATABASE_NAME, 1, {
-    upgrade: (fresh) => void fresh.createObjectStore("trials").createIndex("id", "id"),
+    upgrade: (newDatabase) => void newDatabase.createObjectStore("trials").createIndex("id", "id"),
     // Close the connection so that `dropStoredTrials` can delete the database.
     blocking: (_current, _blocked, { target }) => target instanceof IDBDatabase && target.close(),
   });
@@ -81,8 +81,8 @@ export class TrialStorage {
   readonly #maxCharacters: number;
   #connection: Promise<ReconnectingDatabase<TrialSchema>> | undefined;
   #lookup: { readonly ids: string[]; readonly results: Promise<Results | undefined> } | undefined;
-  readonly #unsaved: StoredTrial[] = [];
-  #saving: Promise<void> = Promise.resolve();
+  readonly #unsavedTrials: StoredTrial[] = [];
+  #pendingSave: Promise<void> = Promise.resolve();
   /** True while a lookup is overdue, so that later lookups do not wait as well. */
   #isStalled = false;
   #hasFailed = false;
@@ -107,14 +107,14 @@ export class TrialStorage {
   save(key: string, result: TrialResult): Promise<void> {
     if (this.#isStalled || this.#hasFailed) return Promise.resolve();
     const [id, json] = [`${this.#buildId} ${key}`, JSON.stringify(result)];
-    this.#unsaved.push({ id, json, checksum: computeChecksum(id, json) });
-    if (this.#unsaved.length === 1) {
-      this.#saving = this.#saving.then(() => {
-        const records = this.#unsaved.splice(0);
-        return this.#use((database) => appendTrials(database, records, this.#maxCharacters));
+    this.#unsavedTrials.push({ id, json, checksum: computeChecksum(id, json) });
+    if (this.#unsavedTrials.length === 1) {
+      this.#pendingSave = this.#pendingSave.then(() => {
+        const records = this.#unsavedTrials.splice(0);
+        return this.#withDatabase((database) => appendTrials(database, records, this.#maxCharacters));
       });
     }
-    return this.#saving;
+    return this.#pendingSave;
   }
 
   #read(ids: readonly string[]): Promise<Results | undefined> {
@@ -125,7 +125,7 @@ export class TrialStorage {
         this.#isStalled = true;
         resolve(undefined);
       }, LOOKUP_TIMEOUT_MS);
-      void this.#use((database) => readTrials(database, ids)).then((results) => {
+      void this.#withDatabase((database) => readTrials(database, ids)).then((results) => {
         clearTimeout(timer);
         this.#isStalled = false;
         resolve(results);
@@ -134,7 +134,7 @@ export class TrialStorage {
   }
 
   /** After a failure, this page stores nothing more. Deleting the database frees a full disk and repairs any damage. */
-  async #use<Result>(work: (database: Database) => Promise<Result>): Promise<Result | undefined> {
+  async #withDatabase<Result>(work: (database: Database) => Promise<Result>): Promise<Result | undefined> {
     if (this.#hasFailed) return undefined;
     try {
       this.#connection ??= ReconnectingDatabase.open(openTrialDatabase);

@@ -1,7 +1,7 @@
 /** Remembers between visits which panels are open and whether keyboard shortcuts are enabled. */
 import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
 
-const KEY = "replicascope-opened";
+const STORAGE_KEY = "replicascope-opened";
 
 /**
  * `all`: protocol marks are drawn. `panel`: the side panel is open. `foot`: the timeline is open. `keys`: single-letter
@@ -18,14 +18,19 @@ const DEFAULT_PREFERENCES: UiPreferences = { all: false, panel: false, foot: fal
 
 /** The stored value is a space-separated list of the enabled preferences. */
 export function loadUiPreferences(): UiPreferences {
-  const text = tryLocalStorage()?.getItem(KEY) ?? undefined;
+  const text = tryLocalStorage()?.getItem(STORAGE_KEY) ?? undefined;
   if (text === undefined) return DEFAULT_PREFERENCES;
-  const on = new Set(text.split(" "));
-  return { all: on.has("all"), panel: on.has("panel"), foot: on.has("foot"), keys: on.has("keys") };
+  const enabledNames = new Set(text.split(" "));
+  return {
+    all: enabledNames.has("all"),
+    panel: enabledNames.has("panel"),
+    foot: enabledNames.has("foot"),
+    keys: enabledNames.has("keys"),
+  };
 }
 
 /** Stores which parts of the page are open. If the browser refuses, the next visit looks like the first one. */
-export function saveUiPreferences(now: UiPreferences): void {
-  const on = Object.entries(now).flatMap(([name, isOn]) => (isOn ? [name] : []));
-  trySetLocalItem(KEY, on.join(" "));
+export function saveUiPreferences(preferences: UiPreferences): void {
+  const enabledNames = Object.entries(preferences).flatMap(([name, isOn]) => (isOn ? [name] : []));
+  trySetLocalItem(STORAGE_KEY, enabledNames.join(" "));
 }

@@ -55,8 +55,8 @@ export class VectorStorage {
         const facts = database.createObjectStore("facts", { keyPath: "digest" });
         const tables = transaction.objectStore("tables");
         for (const digest of await tables.getAllKeys()) {
-          const kept = await tables.get(digest);
-          if (kept !== undefined) await facts.put(extractMetadata(kept));
+          const storedTable = await tables.get(digest);
+          if (storedTable !== undefined) await facts.put(extractMetadata(storedTable));
         }
       },
       // Close the connection so that another tab can upgrade the database.
@@ -79,16 +79,16 @@ export class VectorStorage {
    * nothing if storage is full.
    */
   async put(table: LoadedTable, savedAt: number): Promise<void> {
-    const kept = { digest: table.data.digest, savedAt, table };
+    const record = { digest: table.data.digest, savedAt, table };
     const transaction = this.#database.transaction(["tables", "facts"], "readwrite");
     const [tables, facts] = [transaction.objectStore("tables"), transaction.objectStore("facts")];
     const work = async () => {
-      await tables.put(kept);
-      await facts.put(extractMetadata(kept));
-      const others = (await tables.index("savedAt").getAllKeys()).filter((digest) => digest !== kept.digest);
-      for (const old of others.slice(0, Math.max(0, others.length + 1 - MAX_STORED_TABLES))) {
-        await tables.delete(old);
-        await facts.delete(old);
+      await tables.put(record);
+      await facts.put(extractMetadata(record));
+      const otherDigests = (await tables.index("savedAt").getAllKeys()).filter((digest) => digest !== record.digest);
+      for (const oldDigest of otherDigests.slice(0, Math.max(0, otherDigests.length + 1 - MAX_STORED_TABLES))) {
+        await tables.delete(oldDigest);
+        await facts.delete(oldDigest);
       }
     };
     await Promise.all([work(), transaction.done]);

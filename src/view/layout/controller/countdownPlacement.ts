@@ -8,28 +8,30 @@ import type { StageLayout } from "../stage/stageLayout.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
 import type { CountdownBox, CountdownGroup } from "./controllerOverlays.ts";
 
-const LARGE = { width: 216, height: 34, isLarge: true };
-const SMALL = { width: 104, height: 37, isLarge: false };
+const LARGE_BAR = { width: 216, height: 34, isLarge: true };
+const SMALL_BAR = { width: 104, height: 37, isLarge: false };
 
 const GRID_STEP = 8;
-const EDGE = 3;
+const EDGE_MARGIN_PX = 3;
 /** The gap between the controller and a bar, where the stage is wide enough. */
-const GAP = 20;
+const CONTROLLER_GAP_PX = 20;
 /** The distance from a link at which messages do not touch a bar. */
 const LINK_CLEARANCE = 6;
 
-/** Positions from one edge to the other, for a box that leaves `spare` units free. */
-function listOffsets(spare: number): readonly number[] {
-  const steps = Math.max(1, Math.round((spare - 2 * EDGE) / GRID_STEP));
-  return Array.from({ length: steps + 1 }, (_, step) => Math.round(EDGE + (step * (spare - 2 * EDGE)) / steps));
+/** Positions from one edge to the other, for a box that leaves `spareSpace` units free. */
+function listOffsets(spareSpace: number): readonly number[] {
+  const steps = Math.max(1, Math.round((spareSpace - 2 * EDGE_MARGIN_PX) / GRID_STEP));
+  return Array.from({ length: steps + 1 }, (_, step) =>
+    Math.round(EDGE_MARGIN_PX + (step * (spareSpace - 2 * EDGE_MARGIN_PX)) / steps),
+  );
 }
 
 /** Every position on the stage, nearest to the controller first. */
 function listGrid(stage: StageSize, controller: Box, { width, height }: StageSize): readonly Box[] {
-  const hub = centreOf(controller);
+  const controllerCentre = centreOf(controller);
   return listOffsets(stage.height - height)
     .flatMap((y) => listOffsets(stage.width - width).map((x) => ({ x, y, width, height })))
-    .map((box) => ({ box, away: distance(centreOf(box), hub) }))
+    .map((box) => ({ box, away: distance(centreOf(box), controllerCentre) }))
     .sort((a, b) => a.away - b.away)
     .map(({ box }) => box);
 }
@@ -41,13 +43,14 @@ function listSlots(
   { width, height }: StageSize,
   prefersLeft: boolean,
 ): readonly Box[] {
-  const step = Math.max(height + 2, controller.height / 2 - EDGE);
-  const near = controller.x - width - clampBetween(EDGE, controller.x - width - EDGE, GAP);
-  return [near, EDGE].flatMap((left) =>
+  const step = Math.max(height + 2, controller.height / 2 - EDGE_MARGIN_PX);
+  const nearX =
+    controller.x - width - clampBetween(EDGE_MARGIN_PX, controller.x - width - EDGE_MARGIN_PX, CONTROLLER_GAP_PX);
+  return [nearX, EDGE_MARGIN_PX].flatMap((x) =>
     [prefersLeft, !prefersLeft].flatMap((isLeft) =>
-      [0, step].map((down) => ({
-        x: isLeft ? left : stage.width - left - width,
-        y: controller.y + down,
+      [0, step].map((offsetY) => ({
+        x: isLeft ? x : stage.width - x - width,
+        y: controller.y + offsetY,
         width,
         height,
       })),
@@ -56,14 +59,14 @@ function listSlots(
 }
 
 /** Tests for a bar's box: it covers nothing, at most a partition line, or at most that line and links. */
-const isClear = (box: Box, taken: Obstacles) =>
-  isBoxFree(box, taken) && countLinksUnder(inflateBox(box, LINK_CLEARANCE), taken) === 0;
-const isOffLinks = (box: Box, taken: Obstacles) => isClear(box, { ...taken, walls: [] });
-const isOffFigures = (box: Box, taken: Obstacles) => isBoxFree(box, { ...taken, walls: [] });
+const isClear = (box: Box, obstacles: Obstacles) =>
+  isBoxFree(box, obstacles) && countLinksUnder(inflateBox(box, LINK_CLEARANCE), obstacles) === 0;
+const avoidsLinks = (box: Box, obstacles: Obstacles) => isClear(box, { ...obstacles, walls: [] });
+const avoidsFigures = (box: Box, obstacles: Obstacles) => isBoxFree(box, { ...obstacles, walls: [] });
 
 interface Attempt {
   readonly groups: readonly CountdownGroup[];
-  readonly size: typeof LARGE;
+  readonly size: typeof LARGE_BAR;
   /** Each test is tried only if no box passes the previous one. */
   readonly tests: readonly (typeof isClear)[];
   readonly isAnywhere?: boolean;
@@ -81,10 +84,10 @@ function placeGroups(
     const isLeft = layout.replicas.some(
       ({ replicaId, x }) => replicaId === group.replicas[0] && x < centreOf(controller).x - 1,
     );
-    const spots = [...listSlots(layout.size, controller, size, isLeft), ...grid];
-    const taken = withBoxes(layout.taken, boxes);
+    const candidates = [...listSlots(layout.size, controller, size, isLeft), ...grid];
+    const obstacles = withBoxes(layout.taken, boxes);
     let box: Box | undefined;
-    for (const test of tests) box ??= spots.find((spot) => test(spot, taken));
+    for (const test of tests) box ??= candidates.find((candidate) => test(candidate, obstacles));
     if (box !== undefined) boxes.push({ ...size, ...box, ...group });
   }
   return boxes;
@@ -99,13 +102,13 @@ export function withCountdowns(
   const single = running.map(({ kind, replicaId }) => ({ kind, replicas: [replicaId] }));
   const merged = [...new Set(running.map(({ kind }) => kind))].map((kind) => ({
     kind,
-    replicas: running.flatMap((one) => (one.kind === kind ? one.replicaId : [])),
+    replicas: running.flatMap((countdown) => (countdown.kind === kind ? countdown.replicaId : [])),
   }));
   const attempts: readonly Attempt[] = [
-    { groups: single, size: LARGE, tests: [isClear] },
-    { groups: single, size: SMALL, tests: [isClear, isOffLinks] },
-    { groups: single, size: SMALL, tests: [isClear, isOffLinks], isAnywhere: true },
-    { groups: merged, size: SMALL, tests: [isClear, isOffLinks, isOffFigures], isAnywhere: true },
+    { groups: single, size: LARGE_BAR, tests: [isClear] },
+    { groups: single, size: SMALL_BAR, tests: [isClear, avoidsLinks] },
+    { groups: single, size: SMALL_BAR, tests: [isClear, avoidsLinks], isAnywhere: true },
+    { groups: merged, size: SMALL_BAR, tests: [isClear, avoidsLinks, avoidsFigures], isAnywhere: true },
   ];
   let countdowns: readonly CountdownBox[] = [];
   for (const attempt of attempts) {

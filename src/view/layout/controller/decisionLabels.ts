@@ -21,5 +21,5 @@ export function labelDecision({ fact }: ClusterEvent): string | undefined {
 
 /** Empty for an event without a decision. */
 export function labelDecisions({ facts }: ChronicleEvent): string {
-  return facts.flatMap((fact) => labelDecision(fact) ?? []).join(", ");
+  return facts.flatMap((event) => labelDecision(event) ?? []).join(", ");
 }

@@ -31,7 +31,7 @@ const LABEL_SIZES = [
 ] as const;
 
 /** Distance between the corners of a round outline, and between the places that are tried for a label. */
-const STEP = 5;
+const SAMPLE_SPACING_PX = 5;
 /** Vertical distances from the outline at which a label still touches it. */
 const LABEL_OFFSETS = [0, 9, -9];
 /** Any closer to a client or to a replica outside the area, a label would seem to describe that figure. */
@@ -39,7 +39,7 @@ const LABEL_CLEARANCE = 12;
 /** A label is this many times closer to a member than to any other replica. Halfway, it would say that both are in sync. */
 const MEMBER_DISTANCE_RATIO = 2;
 
-const closed = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
+const closePolygon = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
 
 /** The boxes of a replica's glyph and card. */
 function boxesOf({ x, y, own, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
@@ -47,7 +47,7 @@ function boxesOf({ x, y, own, card }: ReplicaLayout, { sizes }: StageLayout): re
 }
 
 /** A rounded rectangle around the glyphs and cards of `members`. */
-function frameCards(members: readonly ReplicaLayout[], layout: StageLayout, padding: number): Polygon {
+function outlineAroundCards(members: readonly ReplicaLayout[], layout: StageLayout, padding: number): Polygon {
   const boxes = members.flatMap((member) => boxesOf(member, layout));
   const { size } = layout;
   const corners = cornersOf(inflateBox(boundsOf(boxes.flatMap(cornersOf)), padding)).map(({ x, y }) => ({
@@ -56,74 +56,88 @@ function frameCards(members: readonly ReplicaLayout[], layout: StageLayout, padd
   }));
   const radius = 2 * padding;
   return convexHull(
-    cornersOf(inflateBox(boundsOf(corners), -radius)).flatMap((corner) => pointsAround(corner, radius, STEP / 2)),
+    cornersOf(inflateBox(boundsOf(corners), -radius)).flatMap((corner) =>
+      pointsAround(corner, radius, SAMPLE_SPACING_PX / 2),
+    ),
   );
 }
 
 /** The tightest convex outline around the glyphs of `members`. */
 function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, padding: number): Polygon {
-  return convexHull(members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP)));
+  return convexHull(
+    members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, SAMPLE_SPACING_PX)),
+  );
 }
 
-/** The widest outline around `members` that stays clear of `others`, if there is one. It avoids clients if it can. */
+/** The widest outline around `members` that stays clear of `nonMembers`, if there is one. It avoids clients if it can. */
 function findOutline(
   members: readonly ReplicaLayout[],
-  others: readonly ReplicaLayout[],
+  nonMembers: readonly ReplicaLayout[],
   layout: StageLayout,
 ): Polygon | undefined {
   const { sizes } = layout;
-  const areas = [frameCards(members, layout, 0.7 * sizes.air), wrapGlyphs(members, layout, sizes.cardGap - 1)].filter(
-    (area) => {
-      const edges = segmentsOf(closed(area));
-      return others.every(
-        (other) =>
-          !isInPolygon(area, other) &&
-          edges.every(
-            (edge) =>
-              distanceToSegment(other, edge) > (other.own ?? sizes).reach && !segmentIntersectsBox(edge, other.card),
-          ),
-      );
-    },
-  );
+  const areas = [
+    outlineAroundCards(members, layout, 0.7 * sizes.air),
+    wrapGlyphs(members, layout, sizes.cardGap - 1),
+  ].filter((area) => {
+    const edges = segmentsOf(closePolygon(area));
+    return nonMembers.every(
+      (replica) =>
+        !isInPolygon(area, replica) &&
+        edges.every(
+          (edge) =>
+            distanceToSegment(replica, edge) > (replica.own ?? sizes).reach &&
+            !segmentIntersectsBox(edge, replica.card),
+        ),
+    );
+  });
   const avoidsClients = (area: Polygon): boolean =>
-    segmentsOf(closed(area)).every((edge) => layout.clients.every(({ pill }) => !segmentIntersectsBox(edge, pill)));
+    segmentsOf(closePolygon(area)).every((edge) =>
+      layout.clients.every(({ pill }) => !segmentIntersectsBox(edge, pill)),
+    );
   return areas.find(avoidsClients) ?? areas[0];
 }
 
 function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly Polygon[] {
   const members = layout.replicas.filter(({ replicaId }) => inSync.includes(replicaId));
   if (members.length === 0) return [];
-  const others = [...layout.replicas, ...(layout.outlines ?? [])].filter((replica) => !members.includes(replica));
+  const nonMembers = [...layout.replicas, ...(layout.outlines ?? [])].filter((replica) => !members.includes(replica));
   // One outline across several regions would look like another region.
-  const whole = layout.regions.length > 0 ? undefined : findOutline(members, others, layout);
-  return whole ? [whole] : members.map((member) => wrapGlyphs([member], layout, layout.sizes.cardGap - 1));
+  const singleOutline = layout.regions.length > 0 ? undefined : findOutline(members, nonMembers, layout);
+  return singleOutline
+    ? [singleOutline]
+    : members.map((member) => wrapGlyphs([member], layout, layout.sizes.cardGap - 1));
 }
 
 /** Prefers the middle of the lower edge. A label covers a link only if even the shortest one has no other place. */
 function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyncLabel | undefined {
   const bounds = boundsOf(area);
-  const foot = { x: centreOf(bounds).x, y: bounds.y + bounds.height };
-  const inside = layout.replicas.filter((replica) => isInPolygon(area, replica));
-  const outside = layout.replicas.filter((replica) => !inside.includes(replica));
+  const bottomCentre = { x: centreOf(bounds).x, y: bounds.y + bounds.height };
+  const enclosedReplicas = layout.replicas.filter((replica) => isInPolygon(area, replica));
+  const outsideReplicas = layout.replicas.filter((replica) => !enclosedReplicas.includes(replica));
   const nearest = (point: Point, replicas: readonly Point[]) =>
     Math.min(...replicas.map((replica) => distance(point, replica)));
-  const centres = pointsAlong(closed(area), STEP)
+  const centres = pointsAlong(closePolygon(area), SAMPLE_SPACING_PX)
     .flatMap(({ x, y }) =>
-      LABEL_OFFSETS.map((offset) => ({ x, y: y + offset, cost: distance({ x, y }, foot) + 4 * Math.abs(offset) })),
+      LABEL_OFFSETS.map((offset) => ({
+        x,
+        y: y + offset,
+        cost: distance({ x, y }, bottomCentre) + 4 * Math.abs(offset),
+      })),
     )
-    .filter((centre) => MEMBER_DISTANCE_RATIO * nearest(centre, inside) < nearest(centre, outside))
+    .filter((centre) => MEMBER_DISTANCE_RATIO * nearest(centre, enclosedReplicas) < nearest(centre, outsideReplicas))
     .sort((a, b) => a.cost - b.cost);
-  const strangers = [
+  const foreignBoxes = [
     ...layout.clients.map(({ pill }) => pill),
-    ...outside.flatMap((replica) => boxesOf(replica, layout)),
+    ...outsideReplicas.flatMap((replica) => boxesOf(replica, layout)),
   ];
-  const solid = withBoxes(
+  const obstacles = withBoxes(
     { ...layout.taken, walls: [] },
-    strangers.map((box) => inflateBox(box, LABEL_CLEARANCE)),
+    foreignBoxes.map((box) => inflateBox(box, LABEL_CLEARANCE)),
   );
   const isClear = (box: Box) =>
-    isBoxFree(box, solid) &&
-    countLinksUnder(box, solid) === 0 &&
+    isBoxFree(box, obstacles) &&
+    countLinksUnder(box, obstacles) === 0 &&
     countLinkLabelsUnder(box, layout) === 0 &&
     isBoxFree(box, layout.taken);
   const candidates = LABEL_SIZES.filter(
@@ -131,18 +145,18 @@ function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyn
   ).flatMap((size) =>
     centres
       // A long label would stick out from a slanted edge.
-      .filter((centre) => size.wording !== "sentence" || distance(centre, foot) < 2 * size.height)
+      .filter((centre) => size.wording !== "sentence" || distance(centre, bottomCentre) < 2 * size.height)
       .map((centre) => ({ ...size, ...boxCentredAt(centre, size) })),
   );
   return (
     candidates.find(isClear) ??
-    candidates.find((box) => box.wording === "short" && isBoxFree(box, solid) && isBoxFree(box, layout.taken))
+    candidates.find((box) => box.wording === "short" && isBoxFree(box, obstacles) && isBoxFree(box, layout.taken))
   );
 }
 
-export function withInSyncOutline(bare: StageLayout, inSync: readonly ReplicaId[]): StageLayout {
-  const areas = outlineSet(bare, inSync);
-  let layout = bare;
+export function withInSyncOutline(baseLayout: StageLayout, inSync: readonly ReplicaId[]): StageLayout {
+  const areas = outlineSet(baseLayout, inSync);
+  let layout = baseLayout;
   const labels = areas.flatMap((area) => {
     const label = placeLabel(area, layout, areas.length < inSync.length);
     if (label !== undefined) layout = withOverlayLabels(layout, [label]);
@@ -151,5 +165,5 @@ export function withInSyncOutline(bare: StageLayout, inSync: readonly ReplicaId[
   // An area without a label, next to one with a label, would seem to be outside the set.
   return labels.length === areas.length
     ? { ...layout, inSync: { areas, labels } }
-    : { ...bare, inSync: { areas, labels: [] } };
+    : { ...baseLayout, inSync: { areas, labels: [] } };
 }

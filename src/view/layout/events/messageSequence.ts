@@ -45,8 +45,8 @@ const MAX_LENGTH_FACTOR = 2;
 /** Returns a function that gives the message whose arrival caused another to be sent. */
 function createCauseLookup({ events, messages }: Pick<Chronicle, "events" | "messages">) {
   const [eventOf, messageOf] = [
-    new Map(events.map((one) => [one.id, one])),
-    new Map(messages.map((one) => [one.id, one])),
+    new Map(events.map((event) => [event.id, event])),
+    new Map(messages.map((message) => [message.id, message])),
   ];
   return ({ sentIn }: ChronicleMessage): ChronicleMessage | undefined => {
     let event = sentIn === undefined ? undefined : eventOf.get(sentIn);
@@ -56,79 +56,98 @@ function createCauseLookup({ events, messages }: Pick<Chronicle, "events" | "mes
 }
 
 function toSequence(
-  shown: readonly ChronicleMessage[],
+  shownMessages: readonly ChronicleMessage[],
   decisive: readonly ChronicleMessage[],
-  saved?: Micros,
+  acknowledgedAt?: Micros,
 ): MessageSequence {
-  const begin = micros(Math.min(...shown.map(({ sentAt }) => sentAt)));
-  const arrows = shown.map((message) => {
+  const begin = micros(Math.min(...shownMessages.map(({ sentAt }) => sentAt)));
+  const arrows = shownMessages.map((message) => {
     const { id, from, to, shape, term, sentAt, arrivesAt } = message;
-    const [sent, arrives] = [between(begin, sentAt), between(begin, arrivesAt)];
-    return { id, from, to, shape, term, sent, arrives, isDecisive: decisive.includes(message) };
+    const [sentAfter, arrivesAfter] = [between(begin, sentAt), between(begin, arrivesAt)];
+    return {
+      id,
+      from,
+      to,
+      shape,
+      term,
+      sent: sentAfter,
+      arrives: arrivesAfter,
+      isDecisive: decisive.includes(message),
+    };
   });
-  const waited = saved === undefined ? undefined : between(begin, saved);
+  const clientWait = acknowledgedAt === undefined ? undefined : between(begin, acknowledgedAt);
   const last = Math.max(...arrows.map(({ arrives }) => arrives));
-  return { arrows, waited, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (waited ?? last))) };
+  return { arrows, waited: clientWait, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (clientWait ?? last))) };
 }
 
 /** The messages that prompted and announced the first appointment or, failing that, the first in-sync change. */
 function extractDecision(
   events: Chronicle["events"],
-  arriving: readonly ChronicleMessage[],
+  deliveredMessages: readonly ChronicleMessage[],
 ): MessageSequence | undefined {
   const facts = events.flatMap((event) => event.facts.map((reported) => ({ id: event.id, reported })));
   const decision =
     facts.find(({ reported }) => reported.fact.kind === "leaderAppointed") ??
     facts.find(({ reported }) => reported.fact.kind === "inSyncChanged");
   if (decision === undefined) return undefined;
-  const shown = arriving.filter(({ sentIn, arrivedIn }) => sentIn === decision.id || arrivedIn === decision.id);
-  if (shown.length === 0) return undefined;
+  const shownMessages = deliveredMessages.filter(
+    ({ sentIn, arrivedIn }) => sentIn === decision.id || arrivedIn === decision.id,
+  );
+  if (shownMessages.length === 0) return undefined;
   const labels: Partial<Record<MessageShape, string | undefined>> = {
     ping: "ping",
     connectionClosed: "closed",
     pingReply: labelDecision(decision.reported),
   };
-  const sequence = toSequence(shown, shown);
+  const sequence = toSequence(shownMessages, shownMessages);
   return { ...sequence, arrows: sequence.arrows.map((arrow) => ({ ...arrow, label: labels[arrow.shape] })) };
 }
 
 /**
  * Extracts the election or the controller's decision from part of a run or, failing that, its first write. With
- * `until`, the diagram also includes the first search and ends at that time, so that several diagrams share a scale.
+ * `endAt`, the diagram also includes the first search and ends at that time, so that several diagrams share a scale.
  */
 export function extractMessageSequence(
   chronicle: Pick<Chronicle, "events" | "messages">,
-  until?: Micros,
+  endAt?: Micros,
 ): MessageSequence | undefined {
   const causeOf = createCauseLookup(chronicle);
   const chainTo = (message: ChronicleMessage | undefined): readonly ChronicleMessage[] =>
     message === undefined ? [] : [...chainTo(causeOf(message)), message];
-  const arriving = chronicle.messages.filter(({ lost }) => lost === undefined);
-  const votes = arriving.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
+  const deliveredMessages = chronicle.messages.filter(({ lost }) => lost === undefined);
+  const votes = deliveredMessages.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
   if (votes.length > 0) return toSequence(votes, votes);
-  const decision = until === undefined ? extractDecision(chronicle.events, arriving) : undefined;
+  const decision = endAt === undefined ? extractDecision(chronicle.events, deliveredMessages) : undefined;
   if (decision !== undefined) return decision;
-  const write = arriving.find(({ shape }) => shape === "write");
+  const write = deliveredMessages.find(({ shape }) => shape === "write");
   if (write === undefined) return undefined;
-  const shown = arriving.filter((message) => {
+  const shownMessages = deliveredMessages.filter((message) => {
     const chain = chainTo(message);
     return chain[0] === write && chain.every(({ shape }) => WRITE_MESSAGES.has(shape));
   });
-  const saved = shown.find(({ shape }) => shape === "acknowledgement");
-  if (until === undefined) return toSequence(shown, chainTo(saved), saved?.arrivesAt);
-  const asked = arriving.find(
+  const acknowledgement = shownMessages.find(({ shape }) => shape === "acknowledgement");
+  if (endAt === undefined) return toSequence(shownMessages, chainTo(acknowledgement), acknowledgement?.arrivesAt);
+  const searchRequest = deliveredMessages.find(
     ({ shape, from, sentAt }) => shape === "search" && isClient(from) && sentAt >= write.sentAt,
   );
-  const answer = arriving.find((message) => isClient(message.to) && chainTo(message)[0] === asked);
-  const way = toSequence([...shown, ...chainTo(answer)], [...chainTo(saved), ...chainTo(answer)], saved?.arrivesAt);
-  const since = (at: Micros) => between(write.sentAt, at);
-  const search = asked &&
-    answer && { client: asked.from, asked: since(asked.sentAt), answered: since(answer.arrivesAt) };
-  return { ...way, length: since(until), search };
+  const answer = deliveredMessages.find((message) => isClient(message.to) && chainTo(message)[0] === searchRequest);
+  const sequence = toSequence(
+    [...shownMessages, ...chainTo(answer)],
+    [...chainTo(acknowledgement), ...chainTo(answer)],
+    acknowledgement?.arrivesAt,
+  );
+  const sinceWrite = (at: Micros) => between(write.sentAt, at);
+  const search = searchRequest &&
+    answer && {
+      client: searchRequest.from,
+      asked: sinceWrite(searchRequest.sentAt),
+      answered: sinceWrite(answer.arrivesAt),
+    };
+  return { ...sequence, length: sinceWrite(endAt), search };
 }
 
 /** Lists each participant once: clients first, then replicas by id, then the controller. */
 export function sequenceParticipants({ arrows }: MessageSequence): readonly Address[] {
   const members = new Set(arrows.flatMap(({ from, to }) => [from, to]));
-  return [...members].sort((one, other) => Number(isClient(other)) - Number(isClient(one)) || one - other);
+  return [...members].sort((a, b) => Number(isClient(b)) - Number(isClient(a)) || a - b);
 }

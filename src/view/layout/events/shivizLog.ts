@@ -18,8 +18,8 @@ function hostOf({ who, id }: ChronicleEvent): string {
   return id < 0 || who === undefined ? OPERATOR_NAME : nameOf(who);
 }
 
-function merge(into: VectorClock, other: ReadonlyMap<string, number> | undefined): void {
-  for (const [host, count] of other ?? []) into.set(host, Math.max(into.get(host) ?? 0, count));
+function merge(target: VectorClock, source: ReadonlyMap<string, number> | undefined): void {
+  for (const [host, count] of source ?? []) target.set(host, Math.max(target.get(host) ?? 0, count));
 }
 
 function clockText(clock: VectorClock): string {
@@ -36,13 +36,13 @@ export class ShivizWriter {
   readonly #clocks = new Map<string, VectorClock>();
   readonly #commandClocks = new Map<Address, ReadonlyMap<string, number>>();
   /** Vector clocks of the messages in flight, by message id. */
-  #sent = new Map<number, ReadonlyMap<string, number>>();
+  #clocksInFlight = new Map<number, ReadonlyMap<string, number>>();
   /** The events written at the latest timestamp, to skip duplicates if the next batch starts at the same time. */
   #last: { readonly at: number; readonly ids: ReadonlySet<number> } = { at: -1, ids: new Set() };
   #count = 0;
 
-  constructor(words: EventDescriber) {
-    this.#describe = words;
+  constructor(describer: EventDescriber) {
+    this.#describe = describer;
   }
 
   /** Number of events written so far. */
@@ -55,20 +55,20 @@ export class ShivizWriter {
     const byId = new Map(messages.map((message) => [message.id, message]));
     const sentBy = new Map<number | undefined, number[]>();
     for (const { id, sentIn } of messages) {
-      const others = sentBy.get(sentIn);
-      if (others === undefined) sentBy.set(sentIn, [id]);
-      else others.push(id);
+      const sentIds = sentBy.get(sentIn);
+      if (sentIds === undefined) sentBy.set(sentIn, [id]);
+      else sentIds.push(id);
     }
     const lines: string[] = [];
     for (const event of events) {
       if (event.at === this.#last.at && this.#last.ids.has(event.id)) continue;
       const received = event.trigger.kind === "message" ? byId.get(event.trigger.flight) : undefined;
       const stamp = this.#stamp(event, received);
-      for (const id of sentBy.get(event.id) ?? []) this.#sent.set(id, stamp);
+      for (const id of sentBy.get(event.id) ?? []) this.#clocksInFlight.set(id, stamp);
       lines.push(`${hostOf(event)} ${clockText(stamp)}`, this.#describe(event, received).replaceAll("\n", " "));
       this.#count += 1;
     }
-    this.#forget(events, byId);
+    this.#dropFinishedClocks(events, byId);
     return lines.length === 0 ? "" : `${lines.join("\n")}\n`;
   }
 
@@ -76,7 +76,7 @@ export class ShivizWriter {
     const host = hostOf(event);
     const clock = this.#clocks.get(host) ?? new Map<string, number>();
     this.#clocks.set(host, clock);
-    if (received !== undefined) merge(clock, this.#sent.get(received.id));
+    if (received !== undefined) merge(clock, this.#clocksInFlight.get(received.id));
     if (event.who !== undefined && event.id > 0) {
       merge(clock, this.#commandClocks.get(event.who));
       this.#commandClocks.delete(event.who);
@@ -88,15 +88,15 @@ export class ShivizWriter {
   }
 
   /** Removes the clocks of messages that have arrived or were lost. */
-  #forget(events: readonly ChronicleEvent[], byId: ReadonlyMap<number, ChronicleMessage>): void {
+  #dropFinishedClocks(events: readonly ChronicleEvent[], byId: ReadonlyMap<number, ChronicleMessage>): void {
     const at = events.at(-1)?.at;
     if (at === undefined) return;
     this.#last = { at, ids: new Set(events.filter((event) => event.at === at).map(({ id }) => id)) };
-    const isUnderWay = (id: number) => {
+    const isInFlight = (id: number) => {
       const message = byId.get(id);
       if (message === undefined) return true;
       return message.lost === undefined && (message.arrivedIn === undefined || message.arrivesAt >= at);
     };
-    this.#sent = new Map([...this.#sent].filter(([id]) => isUnderWay(id)));
+    this.#clocksInFlight = new Map([...this.#clocksInFlight].filter(([id]) => isInFlight(id)));
   }
 }

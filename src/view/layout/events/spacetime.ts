@@ -40,19 +40,19 @@ const EVEN_STEP = 4;
 /** A strictly increasing mapping from virtual microseconds to axis positions (`placeOf`), and its inverse. */
 export interface TimeScale {
   readonly placeOf: (at: number) => number;
-  readonly instantOf: (place: number) => number;
+  readonly instantOf: (position: number) => number;
 }
 
-const TRUE_SCALE: TimeScale = { placeOf: (at) => at / 1_000, instantOf: (place) => place * 1_000 };
+const TRUE_SCALE: TimeScale = { placeOf: (at) => at / 1_000, instantOf: (position) => position * 1_000 };
 
 const byValue = bisector((value: number) => value);
 
 /** Linear interpolation between the nearest two of the given values, and continuation with `slope` outside them. */
 function interpolate(from: readonly number[], to: readonly number[], value: number, slope: number): number {
-  const at = byValue.right(from, value) - 1;
-  const [x0, y0] = [from[Math.max(0, at)] ?? 0, to[Math.max(0, at)] ?? 0];
-  const [x1, y1] = [from[at + 1], to[at + 1]];
-  if (at < 0 || x1 === undefined || y1 === undefined) return y0 + (value - x0) * slope;
+  const index = byValue.right(from, value) - 1;
+  const [x0, y0] = [from[Math.max(0, index)] ?? 0, to[Math.max(0, index)] ?? 0];
+  const [x1, y1] = [from[index + 1], to[index + 1]];
+  if (index < 0 || x1 === undefined || y1 === undefined) return y0 + (value - x0) * slope;
   return y0 + ((value - x0) / (x1 - x0)) * (y1 - y0);
 }
 
@@ -60,16 +60,16 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
 export function timeScale({ events }: RunSegment, spacing: EventSpacing): TimeScale {
   if (spacing === "true") return TRUE_SCALE;
   const instants: number[] = [];
-  const places: number[] = [];
+  const positions: number[] = [];
   for (const { at, id } of events) {
     if (id < 0 || at === instants.at(-1)) continue;
     instants.push(at);
-    places.push(id * EVEN_STEP);
+    positions.push(id * EVEN_STEP);
   }
   if (instants.length < 2) return TRUE_SCALE;
   return {
-    placeOf: (at) => interpolate(instants, places, at, 1 / 1_000),
-    instantOf: (place) => interpolate(places, instants, place, 1_000),
+    placeOf: (at) => interpolate(instants, positions, at, 1 / 1_000),
+    instantOf: (position) => interpolate(positions, instants, position, 1_000),
   };
 }
 
@@ -77,17 +77,17 @@ export function timeScale({ events }: RunSegment, spacing: EventSpacing): TimeSc
 export function layoutLifelines(
   replicas: number,
   clients: number,
-  room: number,
+  availableSpace: number,
   hasController = false,
 ): ReadonlyMap<Address, number> {
-  const who: readonly Address[] = [...replicaIds(replicas), ...clientIds(clients)];
+  const addresses: readonly Address[] = [...replicaIds(replicas), ...clientIds(clients)];
   // There is some extra space between replicas and clients.
   // The controller has extra space for its long name.
   const first = hasController ? 1.5 : 0;
-  const step = room / Math.max(1, first + who.length + (clients > 0 ? 0.5 : 0));
-  const lines = who.map((address, at): [Address, number] => [
+  const step = availableSpace / Math.max(1, first + addresses.length + (clients > 0 ? 0.5 : 0));
+  const lines = addresses.map((address, index): [Address, number] => [
     address,
-    step * (first + at + 0.5 + (isReplica(address) ? 0 : 0.5)),
+    step * (first + index + 0.5 + (isReplica(address) ? 0 : 0.5)),
   ]);
   return new Map(hasController ? [[CONTROLLER, step / 2], ...lines] : lines);
 }
@@ -118,92 +118,115 @@ function restoresCluster({ who, facts }: ChronicleEvent): boolean {
 }
 
 /** The state of a replica after `event`. Events of others, and commands that were not executed, change nothing. */
-export function replicaStateAfter(before: InitialReplicaState, event: ChronicleEvent): InitialReplicaState {
+export function replicaStateAfter(previous: InitialReplicaState, event: ChronicleEvent): InitialReplicaState {
   const { who, trigger, standing } = event;
-  if (departingReplica(event) === before.replicaId) return { ...before, hasLeft: true };
-  if (who !== before.replicaId && !restoresCluster(event)) return before;
-  if (trigger.kind !== "command") return standing === undefined ? before : { ...before, standing };
+  if (departingReplica(event) === previous.replicaId) return { ...previous, hasLeft: true };
+  if (who !== previous.replicaId && !restoresCluster(event)) return previous;
+  if (trigger.kind !== "command") return standing === undefined ? previous : { ...previous, standing };
   // A replica that stops keeps its term on disk, but no longer leads.
-  const stopped = before.standing && { ...before.standing, role: "follower" as const };
+  const stoppedStanding = previous.standing && { ...previous.standing, role: "follower" as const };
   switch (trigger.command.kind) {
     case "crash":
-      return { ...before, alive: false, paused: false, standing: stopped };
+      return { ...previous, alive: false, paused: false, standing: stoppedStanding };
     case "restart":
     case "wipe":
     case "restoreBackup":
-      return { ...before, alive: true, paused: false, standing: stopped };
+      return { ...previous, alive: true, paused: false, standing: stoppedStanding };
     case "pause":
-      return { ...before, paused: true };
+      return { ...previous, paused: true };
     case "resume":
-      return { ...before, paused: false };
+      return { ...previous, paused: false };
     default:
-      return before;
+      return previous;
   }
 }
 
-function shownOf({ alive, paused, standing }: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
+function intervalStateOf({
+  alive,
+  paused,
+  standing,
+}: InitialReplicaState): Pick<LifelineInterval, "state" | "term" | "role"> {
   const state = alive ? (paused ? "paused" : "up") : "down";
   return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
 }
 
 export function controllerStatusAfter(
-  before: ControllerStatus,
+  previous: ControllerStatus,
   { who, trigger, facts }: ChronicleEvent,
 ): ControllerStatus {
   // The line shows a controller without a leading member as down.
   if (facts.some(({ fact }) => fact.kind === "controllerResumed")) return "up";
-  if (who !== CONTROLLER && before === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
+  if (who !== CONTROLLER && previous === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
     return "down";
   return who === CONTROLLER && trigger.kind === "command" && isControllerCommand(trigger.command)
-    ? (FAULTS[trigger.command.kind].to ?? before)
-    : before;
+    ? (FAULTS[trigger.command.kind].to ?? previous)
+    : previous;
 }
 
 function buildControllerIntervals({ from, to, controller, events }: RunSegment): readonly LifelineInterval[] {
   if (controller === undefined) return [];
-  const closed: LifelineInterval[] = [];
-  let open: LifelineInterval = { who: CONTROLLER, from, to, state: controller.status, term: 0, role: "controller" };
+  const closedIntervals: LifelineInterval[] = [];
+  let openInterval: LifelineInterval = {
+    who: CONTROLLER,
+    from,
+    to,
+    state: controller.status,
+    term: 0,
+    role: "controller",
+  };
   for (const event of events) {
-    const state = controllerStatusAfter(open.state, event);
-    if (state === open.state) continue;
-    if (event.at > open.from) closed.push({ ...open, to: event.at });
-    open = { ...open, from: event.at, state };
+    const state = controllerStatusAfter(openInterval.state, event);
+    if (state === openInterval.state) continue;
+    if (event.at > openInterval.from) closedIntervals.push({ ...openInterval, to: event.at });
+    openInterval = { ...openInterval, from: event.at, state };
   }
-  return [...closed, open];
+  return [...closedIntervals, openInterval];
 }
 
 /** The lines of all replicas and the controller, divided into intervals without changes. */
 export function buildLifelineIntervals(segment: RunSegment): readonly LifelineInterval[] {
   const { from, to, beginning, events } = segment;
-  const present = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
-  const open = new Map<Address, { known: InitialReplicaState; stretch: LifelineInterval }>(
-    present.map((known) => [
-      known.replicaId,
-      { known, stretch: { who: known.replicaId, from: Math.max(from, known.joinsAt ?? from), to, ...shownOf(known) } },
+  const presentReplicas = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
+  const openByAddress = new Map<Address, { known: InitialReplicaState; stretch: LifelineInterval }>(
+    presentReplicas.map((replicaState) => [
+      replicaState.replicaId,
+      {
+        known: replicaState,
+        stretch: {
+          who: replicaState.replicaId,
+          from: Math.max(from, replicaState.joinsAt ?? from),
+          to,
+          ...intervalStateOf(replicaState),
+        },
+      },
     ]),
   );
-  const stretches: LifelineInterval[] = [];
-  const advance = (who: Address, event: ChronicleEvent): void => {
-    const line = open.get(who);
+  const intervals: LifelineInterval[] = [];
+  const advance = (address: Address, event: ChronicleEvent): void => {
+    const line = openByAddress.get(address);
     if (line === undefined) return;
     const { stretch } = line;
     line.known = replicaStateAfter(line.known, event);
-    const next = { ...stretch, from: event.at, ...shownOf(line.known) };
+    const next = { ...stretch, from: event.at, ...intervalStateOf(line.known) };
     if (next.state === stretch.state && next.term === stretch.term && next.role === stretch.role) return;
-    if (event.at > stretch.from) stretches.push({ ...stretch, to: event.at });
+    if (event.at > stretch.from) intervals.push({ ...stretch, to: event.at });
     line.stretch = next;
   };
   for (const event of events) {
-    const leaver = departingReplica(event);
-    const last = leaver && open.get(leaver);
+    const departingId = departingReplica(event);
+    const last = departingId && openByAddress.get(departingId);
     if (last) {
-      stretches.push({ ...last.stretch, to: event.at });
-      open.delete(leaver);
+      intervals.push({ ...last.stretch, to: event.at });
+      openByAddress.delete(departingId);
     }
     if (event.who !== undefined) advance(event.who, event);
-    else for (const who of open.keys()) advance(who, event);
+    else for (const address of openByAddress.keys()) advance(address, event);
   }
-  return [...stretches, ...[...open.values()].map(({ stretch }) => stretch), ...buildControllerIntervals(segment)];
+  return [
+    ...intervals,
+    ...[...openByAddress.values()].map(({ stretch }) => stretch),
+    ...buildControllerIntervals(segment),
+  ];
 }
 
 /** A message's arrow. Times are in virtual microseconds. */
@@ -220,8 +243,13 @@ export function buildMessageArrows({ messages }: RunSegment): readonly MessageAr
   return messages
     .map((message): MessageArrow => {
       const { sentAt, arrivesAt, lost } = message;
-      const share = lost === undefined ? 1 : (lost.at - sentAt) / Math.max(1, arrivesAt - sentAt);
-      return { message, sentAt, arrivesAt, reach: lost === undefined ? 1 : Math.min(0.9, Math.max(0.2, share)) };
+      const drawnFraction = lost === undefined ? 1 : (lost.at - sentAt) / Math.max(1, arrivesAt - sentAt);
+      return {
+        message,
+        sentAt,
+        arrivesAt,
+        reach: lost === undefined ? 1 : Math.min(0.9, Math.max(0.2, drawnFraction)),
+      };
     })
     .sort((a, b) => a.sentAt - b.sentAt);
 }
@@ -242,6 +270,6 @@ export function arrowsWithin(
   to: number,
 ): readonly MessageArrow[] {
   const bySending = bisector(({ sentAt }: MessageArrow) => sentAt);
-  const sent = arrows.slice(bySending.right(arrows, from - longest - 1), bySending.right(arrows, to));
-  return sent.filter(({ arrivesAt }) => arrivesAt >= from);
+  const candidates = arrows.slice(bySending.right(arrows, from - longest - 1), bySending.right(arrows, to));
+  return candidates.filter(({ arrivesAt }) => arrivesAt >= from);
 }

@@ -12,14 +12,14 @@ import { arrowsWithin, type LifelineInterval, type MessageArrow, type TimeScale 
 export type TimeDirection = "right" | "down";
 
 /** Zoom of the timeline: pixels for each unit of the scale, and the position of unit 0. */
-interface Zoomed {
+interface TimeZoom {
   readonly pixels: number;
   readonly offset: number;
 }
 
 interface LayoutInput {
   readonly scale: TimeScale;
-  readonly zoomed: Zoomed;
+  readonly zoomed: TimeZoom;
   readonly direction: TimeDirection;
   /** Visible length of the timeline in pixels. */
   readonly length: number;
@@ -56,7 +56,7 @@ export interface SpacetimeLayout {
   readonly from: number;
   readonly to: number;
   readonly along: (at: number) => number;
-  readonly instantAt: (along: number) => number;
+  readonly instantAt: (timeOffset: number) => number;
   readonly stretches: readonly PositionedInterval[];
   /** The lines of clients, which have no changing state. */
   readonly quietLines: readonly { readonly from: Point; readonly to: Point }[];
@@ -66,12 +66,12 @@ export interface SpacetimeLayout {
 }
 
 /** The point for a position along the timeline and a position across it. */
-export function orientPoint(direction: TimeDirection, along: number, across: number): Point {
-  return direction === "right" ? { x: along, y: across } : { x: across, y: along };
+export function orientPoint(direction: TimeDirection, timeOffset: number, lineOffset: number): Point {
+  return direction === "right" ? { x: timeOffset, y: lineOffset } : { x: lineOffset, y: timeOffset };
 }
 
 /** Pixels beyond each end of the visible window that are also drawn, so that nothing is cut off there. */
-const MARGIN = 24;
+const OVERSCAN_PX = 24;
 
 /** Position in pixels across the timeline of commands that concern no single replica: beside the first line. */
 const CLUSTER_COMMAND_OFFSET_PX = 8;
@@ -79,54 +79,58 @@ const CLUSTER_COMMAND_OFFSET_PX = 8;
 /** A lost message must not end this close to another lifeline, or that replica would appear to have rejected it. */
 const LIFELINE_CLEARANCE_PX = 10;
 
-/** Returns the fraction of a lost message's arrow to draw: `reach`, shortened if it would end near another lifeline. */
-function clearOf(lines: Iterable<number>, a: number, b: number, reach: number): number {
-  const end = Math.abs(b - a) * reach;
+/** Returns the fraction of a lost message's arrow to draw: `drawnFraction`, shortened if it would end near another lifeline. */
+function shortenToAvoidLines(lines: Iterable<number>, a: number, b: number, drawnFraction: number): number {
+  const end = Math.abs(b - a) * drawnFraction;
   for (const line of lines) {
-    const passed = (line - a) * Math.sign(b - a);
-    if (line !== b && passed > LIFELINE_CLEARANCE_PX && Math.abs(end - passed) < LIFELINE_CLEARANCE_PX)
-      return (passed - LIFELINE_CLEARANCE_PX) / Math.abs(b - a);
+    const distanceToLine = (line - a) * Math.sign(b - a);
+    if (line !== b && distanceToLine > LIFELINE_CLEARANCE_PX && Math.abs(end - distanceToLine) < LIFELINE_CLEARANCE_PX)
+      return (distanceToLine - LIFELINE_CLEARANCE_PX) / Math.abs(b - a);
   }
-  return reach;
+  return drawnFraction;
 }
 
-export function layoutSpacetime(parts: LayoutInput): SpacetimeLayout {
-  const { scale, zoomed, direction, length, lines, arrows, longest, stretches, events } = parts;
-  const along = (at: number) => scale.placeOf(at) * zoomed.pixels + zoomed.offset;
+export function layoutSpacetime(input: LayoutInput): SpacetimeLayout {
+  const { scale, zoomed, direction, length, lines, arrows, longest, stretches, events } = input;
+  const timeOffsetOf = (at: number) => scale.placeOf(at) * zoomed.pixels + zoomed.offset;
   const instant = (pixel: number) => scale.instantOf((pixel - zoomed.offset) / zoomed.pixels);
   const [from, to] = [instant(0), instant(length)];
-  const [first, last] = [instant(-MARGIN), instant(length + MARGIN)];
-  const point = (at: number, across: number) => orientPoint(direction, along(at), across);
-  const plannedStretches = stretches.flatMap((stretch): PositionedInterval[] => {
-    const across = lines.get(stretch.who);
-    if (across === undefined || stretch.to < first || stretch.from > last) return [];
-    const [begins, ends] = [Math.max(stretch.from, first), Math.min(stretch.to, last)];
-    return [{ stretch, from: point(begins, across), to: point(ends, across) }];
+  const [first, last] = [instant(-OVERSCAN_PX), instant(length + OVERSCAN_PX)];
+  const point = (at: number, lineOffset: number) => orientPoint(direction, timeOffsetOf(at), lineOffset);
+  const positionedIntervals = stretches.flatMap((interval): PositionedInterval[] => {
+    const lineOffset = lines.get(interval.who);
+    if (lineOffset === undefined || interval.to < first || interval.from > last) return [];
+    const [startAt, endAt] = [Math.max(interval.from, first), Math.min(interval.to, last)];
+    return [{ stretch: interval, from: point(startAt, lineOffset), to: point(endAt, lineOffset) }];
   });
-  const plannedArrows = arrowsWithin(arrows, longest, first, last).flatMap((arrow): PositionedArrow[] => {
+  const positionedArrows = arrowsWithin(arrows, longest, first, last).flatMap((arrow): PositionedArrow[] => {
     const { message, sentAt, arrivesAt } = arrow;
     const [a, b] = [lines.get(message.from), lines.get(message.to)];
     if (a === undefined || b === undefined) return [];
-    const reach = arrow.reach < 1 ? clearOf(lines.values(), a, b, arrow.reach) : 1;
-    const [begins, ends] = [along(sentAt), along(arrivesAt)];
-    const to = orientPoint(direction, begins + (ends - begins) * reach, a + (b - a) * reach);
-    return [{ arrow, from: orientPoint(direction, begins, a), to }];
+    const drawnFraction = arrow.reach < 1 ? shortenToAvoidLines(lines.values(), a, b, arrow.reach) : 1;
+    const [startOffset, endOffset] = [timeOffsetOf(sentAt), timeOffsetOf(arrivesAt)];
+    const to = orientPoint(
+      direction,
+      startOffset + (endOffset - startOffset) * drawnFraction,
+      a + (b - a) * drawnFraction,
+    );
+    return [{ arrow, from: orientPoint(direction, startOffset, a), to }];
   });
   return {
     direction,
     from,
     to,
-    along,
+    along: timeOffsetOf,
     instantAt: instant,
-    stretches: plannedStretches,
-    quietLines: [...lines].flatMap(([who, across]) =>
-      isClient(who) ? [{ from: point(Math.max(0, first), across), to: point(last, across) }] : [],
+    stretches: positionedIntervals,
+    quietLines: [...lines].flatMap(([address, lineOffset]) =>
+      isClient(address) ? [{ from: point(Math.max(0, first), lineOffset), to: point(last, lineOffset) }] : [],
     ),
-    arrows: plannedArrows,
+    arrows: positionedArrows,
     events: eventsWithin(events, first, last).flatMap((event): PositionedEvent[] => {
       if (event.facts.length === 0 && event.id > 0) return [];
-      const across = event.who === undefined ? CLUSTER_COMMAND_OFFSET_PX : lines.get(event.who);
-      return across === undefined ? [] : [{ event, at: point(event.at, across) }];
+      const lineOffset = event.who === undefined ? CLUSTER_COMMAND_OFFSET_PX : lines.get(event.who);
+      return lineOffset === undefined ? [] : [{ event, at: point(event.at, lineOffset) }];
     }),
   };
 }
@@ -145,20 +149,20 @@ export type DiagramHit =
 const HIT_RADIUS_PX = { event: 12, arrow: 7 };
 
 /**
- * Returns the nearest event within range, or else the nearest message. `more` scales the hit radius for touch input.
+ * Returns the nearest event within range, or else the nearest message. `radiusScale` scales the hit radius for touch input.
  */
-export function hitTestDiagram(plan: SpacetimeLayout, point: Point, more = 1): DiagramHit | undefined {
-  let best: DiagramHit | undefined;
-  let least = HIT_RADIUS_PX.event * more;
-  for (const { event, at } of plan.events) {
+export function hitTestDiagram(layout: SpacetimeLayout, point: Point, radiusScale = 1): DiagramHit | undefined {
+  let nearestHit: DiagramHit | undefined;
+  let minDistance = HIT_RADIUS_PX.event * radiusScale;
+  for (const { event, at } of layout.events) {
     const distance = Math.hypot(at.x - point.x, at.y - point.y);
-    if (distance < least) [least, best] = [distance, { kind: "event", event }];
+    if (distance < minDistance) [minDistance, nearestHit] = [distance, { kind: "event", event }];
   }
-  if (best !== undefined) return best;
-  least = HIT_RADIUS_PX.arrow * more;
-  for (const { arrow, from, to } of plan.arrows) {
+  if (nearestHit !== undefined) return nearestHit;
+  minDistance = HIT_RADIUS_PX.arrow * radiusScale;
+  for (const { arrow, from, to } of layout.arrows) {
     const distance = distanceToSegment(point, { a: from, b: to });
-    if (distance < least) [least, best] = [distance, { kind: "message", arrow }];
+    if (distance < minDistance) [minDistance, nearestHit] = [distance, { kind: "message", arrow }];
   }
-  return best;
+  return nearestHit;
 }

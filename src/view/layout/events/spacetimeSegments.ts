@@ -6,9 +6,9 @@ import { controllerStatusAfter, type RunSegment, replicaStateAfter } from "./spa
 export const MAX_SEGMENT_EVENTS = 12_000;
 
 /** Combines two records of one message, of which one may contain its sending and the other its arrival. */
-function mergeMessage(before: ChronicleMessage | undefined, after: ChronicleMessage): ChronicleMessage {
-  if (before === undefined) return after;
-  return { ...after, sentIn: before.sentIn ?? after.sentIn, arrivedIn: after.arrivedIn ?? before.arrivedIn };
+function mergeMessage(previous: ChronicleMessage | undefined, next: ChronicleMessage): ChronicleMessage {
+  if (previous === undefined) return next;
+  return { ...next, sentIn: previous.sentIn ?? next.sentIn, arrivedIn: next.arrivedIn ?? previous.arrivedIn };
 }
 
 function mergeMessages(earlier: readonly ChronicleMessage[], later: readonly ChronicleMessage[]) {
@@ -32,60 +32,62 @@ function withNewcomers(earlier: RunSegment, later: RunSegment): RunSegment["begi
 }
 
 /**
- * Appends or prepends `part`, and trims the opposite end to the limit. A part that is not adjacent replaces the
+ * Appends or prepends `chunk`, and trims the opposite end to the limit. A part that is not adjacent replaces the
  * segment.
  */
-export function extendSegment(segment: RunSegment, part: Chronicle): RunSegment {
-  const known = segment.events.length > 0 || segment.to > segment.from;
-  if (known && part.from === segment.to) {
-    const events = [...segment.events, ...part.events];
-    const beginning = withNewcomers(segment, part);
-    const all = {
+export function extendSegment(segment: RunSegment, chunk: Chronicle): RunSegment {
+  const hasContent = segment.events.length > 0 || segment.to > segment.from;
+  if (hasContent && chunk.from === segment.to) {
+    const events = [...segment.events, ...chunk.events];
+    const initialStates = withNewcomers(segment, chunk);
+    const extended = {
       ...segment,
-      to: part.to,
-      beginning,
+      to: chunk.to,
+      beginning: initialStates,
       events,
-      messages: mergeMessages(segment.messages, part.messages),
+      messages: mergeMessages(segment.messages, chunk.messages),
     };
-    return events.length > MAX_SEGMENT_EVENTS ? withoutBeginning(all, events.length - MAX_SEGMENT_EVENTS) : all;
+    return events.length > MAX_SEGMENT_EVENTS
+      ? dropOldestEvents(extended, events.length - MAX_SEGMENT_EVENTS)
+      : extended;
   }
-  if (known && part.to === segment.from && !part.isCut) {
-    const { from, controller } = part;
-    const beginning = withNewcomers(part, segment);
-    const events = [...part.events, ...segment.events];
-    const all = {
+  if (hasContent && chunk.to === segment.from && !chunk.isCut) {
+    const { from, controller } = chunk;
+    const initialStates = withNewcomers(chunk, segment);
+    const events = [...chunk.events, ...segment.events];
+    const extended = {
       ...segment,
       from,
-      beginning,
+      beginning: initialStates,
       controller,
       events,
-      messages: mergeMessages(part.messages, segment.messages),
+      messages: mergeMessages(chunk.messages, segment.messages),
     };
-    return events.length > MAX_SEGMENT_EVENTS ? withoutEnd(all) : all;
+    return events.length > MAX_SEGMENT_EVENTS ? dropNewestEvents(extended) : extended;
   }
-  const { from, to, beginning, controller, events, messages } = part;
+  const { from, to, beginning, controller, events, messages } = chunk;
   return { from, to, beginning, controller, events, messages };
 }
 
-function withoutEnd({ events, messages, ...rest }: RunSegment): RunSegment {
-  const kept = events.slice(0, MAX_SEGMENT_EVENTS);
-  const to = kept.at(-1)?.at ?? rest.to;
-  return { ...rest, to, events: kept, messages: messagesOverlapping(messages, rest.from, to) };
+function dropNewestEvents({ events, messages, ...rest }: RunSegment): RunSegment {
+  const keptEvents = events.slice(0, MAX_SEGMENT_EVENTS);
+  const to = keptEvents.at(-1)?.at ?? rest.to;
+  return { ...rest, to, events: keptEvents, messages: messagesOverlapping(messages, rest.from, to) };
 }
 
-function withoutBeginning(segment: RunSegment, count: number): RunSegment {
-  const gone = segment.events.slice(0, count);
+function dropOldestEvents(segment: RunSegment, count: number): RunSegment {
+  const droppedEvents = segment.events.slice(0, count);
   const events = segment.events.slice(count);
   const from = events[0]?.at ?? segment.to;
-  const beginning = segment.beginning.map((begins) => gone.reduce(replicaStateAfter, begins));
+  const initialStates = segment.beginning.map((initialState) => droppedEvents.reduce(replicaStateAfter, initialState));
   const controller = segment.controller && {
     ...segment.controller,
-    status: gone.reduce(controllerStatusAfter, segment.controller.status),
+    status: droppedEvents.reduce(controllerStatusAfter, segment.controller.status),
   };
   return {
     ...segment,
     from,
-    beginning,
+    beginning: initialStates,
     controller,
     events,
     messages: messagesOverlapping(segment.messages, from, segment.to),

@@ -12,8 +12,8 @@ const FULL_TEXT_WIDTH = 170;
 const BADGE_WIDTHS = [320, 240, FULL_TEXT_WIDTH, 130, 100];
 
 /** Falls back to the icon alone anywhere near the glyph, and finally to the glyph's inner edge. */
-export function placeFaultBadge(owner: ReplicaPosition, placed: StageFit, taken: Obstacles): AnchoredBox {
-  const glyph = replicaDisc(owner, placed.sizes);
+export function placeFaultBadge(owner: ReplicaPosition, fit: StageFit, obstacles: Obstacles): AnchoredBox {
+  const glyph = replicaDisc(owner, fit.sizes);
   const anchorBox = (box: Box): AnchoredBox => {
     const offset = centreOf(box).x - owner.x;
     return {
@@ -22,18 +22,20 @@ export function placeFaultBadge(owner: ReplicaPosition, placed: StageFit, taken:
       align: Math.abs(offset) < box.width / 4 ? "middle" : offset > 0 ? "start" : "end",
     };
   };
-  const spots = BADGE_WIDTHS.flatMap((width) => listBadgeCandidates(glyph, { width, height: BADGE_HEIGHT }, taken));
+  const candidates = BADGE_WIDTHS.flatMap((width) =>
+    listBadgeCandidates(glyph, { width, height: BADGE_HEIGHT }, obstacles),
+  );
   const icons = [
-    ...listBadgeCandidates(glyph, ICON_SIZE, taken),
+    ...listBadgeCandidates(glyph, ICON_SIZE, obstacles),
     ...[20, 28, 36].flatMap((gap) =>
-      pointsAround(owner, glyph.radius + gap, 8).map((at) => boxCentredAt(at, ICON_SIZE)),
+      pointsAround(owner, glyph.radius + gap, 8).map((point) => boxCentredAt(point, ICON_SIZE)),
     ),
   ];
-  const inwards = owner.x > taken.size.width / 2 ? -1 : 1;
+  const inwardSign = owner.x > obstacles.size.width / 2 ? -1 : 1;
   // The badge is opaque, so it covers a part of a partition line rather than lose its text.
   return anchorBox(
-    spots.find((spot) => spot.width >= FULL_TEXT_WIDTH && isBoxFree(spot, taken)) ??
-      [...spots, ...icons].find((spot) => isBoxFree(spot, { ...taken, walls: [] })) ??
-      boxCentredAt({ x: owner.x + inwards * glyph.radius, y: owner.y }, ICON_SIZE),
+    candidates.find((candidate) => candidate.width >= FULL_TEXT_WIDTH && isBoxFree(candidate, obstacles)) ??
+      [...candidates, ...icons].find((candidate) => isBoxFree(candidate, { ...obstacles, walls: [] })) ??
+      boxCentredAt({ x: owner.x + inwardSign * glyph.radius, y: owner.y }, ICON_SIZE),
   );
 }

@@ -54,95 +54,106 @@ export function computePartitionBoundary(
   groups: readonly (readonly Address[])[],
   fit: StageFit,
   links: readonly DrawnLink[],
-  taken: Obstacles,
+  obstacles: Obstacles,
 ): PartitionBoundary | undefined {
   const sideOf = (address: Address) => partitionGroupIndex(groups, address);
   // The lines of clients in columns are not drawn.
   const isClientLink = ({ from }: DrawnLink) => fit.shops.some(({ clientId }) => clientId === from);
-  const drawn = fit.seating === "columns" ? links.filter((link) => !isClientLink(link)) : links;
-  const isCut = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
-  if (!links.some(isCut)) return undefined;
-  const cut = drawn.filter(isCut);
+  const drawnLinks = fit.seating === "columns" ? links.filter((link) => !isClientLink(link)) : links;
+  const isSevered = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
+  if (!links.some(isSevered)) return undefined;
+  const severedLinks = drawnLinks.filter(isSevered);
   const width = clampBetween(5, 11 * fit.sizes.scale, 14);
-  const between = cut.filter((link) => !isClientLink(link));
-  const whole = drawn.filter((link) => !between.includes(link));
-  const bandOf = (placed: StageFit) => continuousBoundary(sideOf, placed, between, whole, taken, width);
+  const severedReplicaLinks = severedLinks.filter((link) => !isClientLink(link));
+  const intactLinks = drawnLinks.filter((link) => !severedReplicaLinks.includes(link));
+  const computeBand = (candidateFit: StageFit) =>
+    continuousBoundary(sideOf, candidateFit, severedReplicaLinks, intactLinks, obstacles, width);
   // With few clients in columns, try to keep each on its own side of the line.
-  const isFew = fit.seating === "columns" && fit.shops.length < CLIENT_COLUMNS_THRESHOLD;
-  const around = isFew ? bandOf({ ...fit, seating: "between" }) : undefined;
+  const hasFewColumnClients = fit.seating === "columns" && fit.shops.length < CLIENT_COLUMNS_THRESHOLD;
+  const fallbackBand = hasFewColumnClients ? computeBand({ ...fit, seating: "between" }) : undefined;
   // The line runs between the regions' boxes if it can, and otherwise through them.
   const band =
     fit.shape === "row"
       ? undefined
-      : (around ?? bandOf(fit) ?? (fit.regionBoxes && bandOf({ ...fit, regionBoxes: undefined })));
-  const marked = band === undefined ? cut : cut.filter(isClientLink);
-  const marks = marked.flatMap((link) => markAcross(link, band?.width ?? width, taken));
+      : (fallbackBand ?? computeBand(fit) ?? (fit.regionBoxes && computeBand({ ...fit, regionBoxes: undefined })));
+  const markedLinks = band === undefined ? severedLinks : severedLinks.filter(isClientLink);
+  const marks = markedLinks.flatMap((link) => createCrossingMark(link, band?.width ?? width, obstacles));
   return { lines: [], width, ...band, marks };
 }
 
-/** Finds a line that crosses all links in `between` and none in `whole`, if one exists. */
+/** Finds a line that crosses all links in `severedReplicaLinks` and none in `intactLinks`, if one exists. */
 function continuousBoundary(
   sideOf: (address: Address) => number,
   fit: StageFit,
-  between: readonly DrawnLink[],
-  whole: readonly DrawnLink[],
+  severedReplicaLinks: readonly DrawnLink[],
+  intactLinks: readonly DrawnLink[],
   { size }: Obstacles,
   widest: number,
 ): Omit<PartitionBoundary, "marks"> | undefined {
-  const ways = whole.map(({ to, path }) => ({ side: sideOf(to), pieces: flattenPath(path) }));
-  const isInterleaved = ways.some((one) =>
-    ways.some((other) => one.side < other.side && anyCross(one.pieces, other.pieces)),
+  const intactPaths = intactLinks.map(({ to, path }) => ({ side: sideOf(to), pieces: flattenPath(path) }));
+  const isInterleaved = intactPaths.some((path) =>
+    intactPaths.some((otherPath) => path.side < otherPath.side && doSegmentsCross(path.pieces, otherPath.pieces)),
   );
-  if (between.length === 0 || isInterleaved) return undefined;
+  if (severedReplicaLinks.length === 0 || isInterleaved) return undefined;
   const { stands, cards, sizes, field } = fit;
-  const shops: readonly ClientPlacement[] = fit.seating === "columns" ? [] : fit.shops;
-  const on = (side: number, points: readonly Point[]) => points.map(({ x, y }): VoronoiSite => ({ x, y, side }));
+  const clientPlacements: readonly ClientPlacement[] = fit.seating === "columns" ? [] : fit.shops;
+  const toSites = (side: number, points: readonly Point[]) => points.map(({ x, y }): VoronoiSite => ({ x, y, side }));
   // Add the corners, which evenly spaced samples could miss and the line would then clip.
   const outline = (box: Box) => [...cornersOf(box), ...pointsAlong([...cornersOf(box), box], SAMPLE_SPACING)];
   const sites = [
-    ...stands.flatMap((stand) =>
-      on(sideOf(stand.replicaId), pointsAround(stand, (stand.own ?? sizes).reach, SAMPLE_SPACING)),
+    ...stands.flatMap((position) =>
+      toSites(sideOf(position.replicaId), pointsAround(position, (position.own ?? sizes).reach, SAMPLE_SPACING)),
     ),
-    ...(fit.controller ? on(sideOf(CONTROLLER), outline(fit.controller)) : []),
+    ...(fit.controller ? toSites(sideOf(CONTROLLER), outline(fit.controller)) : []),
     ...(fit.regionBoxes ?? []).flatMap(({ replicas, box }) => {
-      const [side, ...others] = new Set(replicas.map(sideOf));
-      return side === undefined || others.length > 0 ? [] : on(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
+      const [side, ...otherSides] = new Set(replicas.map(sideOf));
+      return side === undefined || otherSides.length > 0
+        ? []
+        : toSites(side, outline(inflateBox(box, -PARTITION_EDGE_WIDTH)));
     }),
-    ...cards.flatMap((card) => on(sideOf(card.owner.replicaId), outline(card))),
-    ...shops.flatMap((shop) => on(sideOf(shop.owner.replicaId), clientBoxes(shop).flatMap(outline))),
-    ...ways.flatMap(({ side, pieces }) => pieces.flatMap(({ a, b }) => on(side, pointsAlong([a, b], SAMPLE_SPACING)))),
+    ...cards.flatMap((card) => toSites(sideOf(card.owner.replicaId), outline(card))),
+    ...clientPlacements.flatMap((client) =>
+      toSites(sideOf(client.owner.replicaId), clientBoxes(client).flatMap(outline)),
+    ),
+    ...intactPaths.flatMap(({ side, pieces }) =>
+      pieces.flatMap(({ a, b }) => toSites(side, pointsAlong([a, b], SAMPLE_SPACING))),
+    ),
   ];
   const step = Math.max(SAMPLE_SPACING, (size.width + size.height) / 250);
   // The line ends beyond the stage's edge, or just short of the client columns.
   const stage = inflateBox({ x: 0, y: 0, width: size.width, height: size.height }, 3 * step);
   const frame = fit.seating === "columns" ? { ...stage, x: field.x + 4, width: field.width - 8 } : stage;
   const { lines, room } = traceVoronoiBorder(sites, frame, step, widest / 2 + PARTITION_EDGE_WIDTH);
-  const walls = lines.flatMap(segmentsOf);
+  const boundarySegments = lines.flatMap(segmentsOf);
   const width = Math.min(widest, 2 * room - PARTITION_EDGE_WIDTH);
-  const isRight =
+  const isValid =
     width >= MIN_WIDTH &&
-    between.every(({ path }) => withPartitionCrossing(path, walls).wallAt !== undefined) &&
-    ways.every(({ pieces }) => !anyCross(pieces, walls));
-  return isRight ? { lines, width } : undefined;
+    severedReplicaLinks.every(({ path }) => withPartitionCrossing(path, boundarySegments).wallAt !== undefined) &&
+    intactPaths.every(({ pieces }) => !doSegmentsCross(pieces, boundarySegments));
+  return isValid ? { lines, width } : undefined;
 }
 
-function anyCross(some: readonly Segment[], others: readonly Segment[]): boolean {
-  return some.some((one) => others.some((other) => segmentsCross(one, other)));
+function doSegmentsCross(segments: readonly Segment[], otherSegments: readonly Segment[]): boolean {
+  return segments.some((segment) => otherSegments.some((otherSegment) => segmentsCross(segment, otherSegment)));
 }
 
 /** Returns a short mark perpendicular to the link, or nothing if it would touch another element. */
-function markAcross({ path }: DrawnLink, width: number, { discs, boxes }: Obstacles): readonly (readonly Point[])[] {
-  const half = (width + PARTITION_EDGE_WIDTH) / 2;
+function createCrossingMark(
+  { path }: DrawnLink,
+  width: number,
+  { discs, boxes }: Obstacles,
+): readonly (readonly Point[])[] {
+  const halfWidth = (width + PARTITION_EDGE_WIDTH) / 2;
   const marks = MARK_LENGTHS.flatMap((length) =>
-    MARK_POSITIONS.map((share): Segment => {
-      const [at, { x, y }] = [pointOnPath(path, share), headingOnPath(path, share)];
-      return { a: movePoint(at, { x: -y, y: x }, length / 2), b: movePoint(at, { x: y, y: -x }, length / 2) };
+    MARK_POSITIONS.map((fraction): Segment => {
+      const [point, { x, y }] = [pointOnPath(path, fraction), headingOnPath(path, fraction)];
+      return { a: movePoint(point, { x: -y, y: x }, length / 2), b: movePoint(point, { x: y, y: -x }, length / 2) };
     }),
   );
   const mark = marks.find(
-    (one) =>
-      boxes.every((box) => !segmentIntersectsBox(one, inflateBox(box, half))) &&
-      discs.every((disc) => distanceToSegment(disc, one) >= disc.radius + half),
+    (segment) =>
+      boxes.every((box) => !segmentIntersectsBox(segment, inflateBox(box, halfWidth))) &&
+      discs.every((disc) => distanceToSegment(disc, segment) >= disc.radius + halfWidth),
   );
   return mark === undefined ? [] : [[mark.a, mark.b]];
 }

@@ -17,23 +17,23 @@ export interface DrawnPartition {
 
 /** Splits the cluster along the line through `a` and `b`. Returns undefined if it separates only clients, or nothing. */
 export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): DrawnPartition | undefined {
-  const standing: readonly (readonly [Address, Point])[] = [
+  const positions: readonly (readonly [Address, Point])[] = [
     ...layout.replicas.map((replica): [Address, Point] => [replica.replicaId, replica]),
     ...(layout.controller ? [[CONTROLLER, centreOf(layout.controller)] as const] : []),
     ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.pill)]),
   ];
   const isFirst = (point: Point) => crossProduct(a, b, point) > 0;
-  const lead = layout.replicas[0];
-  if (lead === undefined) return undefined;
-  const withLead = isFirst(lead);
-  const near = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [address] : []));
-  const far = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [] : [address]));
-  if (far.every(isClient)) return undefined;
-  const crossed = layout.links.filter(({ from, to }) => near.includes(from) !== near.includes(to));
+  const firstReplica = layout.replicas[0];
+  if (firstReplica === undefined) return undefined;
+  const firstReplicaSide = isFirst(firstReplica);
+  const nearGroup = positions.flatMap(([address, point]) => (isFirst(point) === firstReplicaSide ? [address] : []));
+  const farGroup = positions.flatMap(([address, point]) => (isFirst(point) === firstReplicaSide ? [] : [address]));
+  if (farGroup.every(isClient)) return undefined;
+  const crossedLinks = layout.links.filter(({ from, to }) => nearGroup.includes(from) !== nearGroup.includes(to));
   return {
-    groups: [near, far],
-    crossed: new Set(crossed.map(({ from, to }) => undirectedLinkKey(from, to))),
-    words: [near, far].map((group) => group.map(shownName).join(" ")).join("  |  "),
+    groups: [nearGroup, farGroup],
+    crossed: new Set(crossedLinks.map(({ from, to }) => undirectedLinkKey(from, to))),
+    words: [nearGroup, farGroup].map((group) => group.map(shownName).join(" ")).join("  |  "),
   };
 }
 

@@ -20,12 +20,15 @@ function reachableReplicas(
   groups: StageInput["groups"],
 ): readonly ReplicaPosition[] {
   const from = findReplicaPosition(home, fit);
-  const stands = fit.stands.filter((stand) => stand.own === undefined);
-  const own = stands.filter(
+  const ringPositions = fit.stands.filter((position) => position.own === undefined);
+  const sameSidePositions = ringPositions.filter(
     ({ replicaId }) => partitionGroupIndex(groups, replicaId) === partitionGroupIndex(groups, clientId),
   );
-  if (own.length === 0) return [from];
-  return [...own.filter(({ replicaId }) => replicaId >= home), ...own.filter(({ replicaId }) => replicaId < home)];
+  if (sameSidePositions.length === 0) return [from];
+  return [
+    ...sameSidePositions.filter(({ replicaId }) => replicaId >= home),
+    ...sameSidePositions.filter(({ replicaId }) => replicaId < home),
+  ];
 }
 
 /** The replica that a client asks, or else the first that its retries will reach. */
@@ -41,24 +44,24 @@ export function placeClientsForPartition(
   { clients, groups }: StageInput,
 ): readonly ClientPlacement[] {
   if (fit.seating === "columns") {
-    const seatOf = (client: ClientHome) => ({
+    const assignmentOf = (client: ClientHome) => ({
       clientId: client.clientId,
       owner: present(reachableReplicas(client, fit, groups)[0], "a replica for a client"),
     });
-    return placeInColumns(size, clients.map(seatOf));
+    return placeInColumns(size, clients.map(assignmentOf));
   }
   let { shops } = fit;
   for (const client of clients) {
-    const shop = shops.find(({ clientId }) => clientId === client.clientId);
+    const placement = shops.find(({ clientId }) => clientId === client.clientId);
     const hosts = reachableReplicas(client, fit, groups);
-    if (shop === undefined || hosts.includes(shop.owner)) continue;
-    const others = { ...fit, shops: shops.filter((other) => other !== shop) };
+    if (placement === undefined || hosts.includes(placement.owner)) continue;
+    const fitWithoutClient = { ...fit, shops: shops.filter((other) => other !== placement) };
     // Standing on the right side matters more than the reserved space for a followed item's caption.
     const choices = fit.sizes.copy ? [fit.sizes, { ...fit.sizes, clientLabel: undefined }] : [fit.sizes];
-    const there = choices
-      .flatMap((sizes) => hosts.map((host) => placeClient(shop.clientId, host, { ...others, sizes })))
-      .find((place) => place !== undefined);
-    shops = shops.map((other) => (other === shop ? (there ?? shop) : other));
+    const newPlacement = choices
+      .flatMap((sizes) => hosts.map((host) => placeClient(placement.clientId, host, { ...fitWithoutClient, sizes })))
+      .find((candidate) => candidate !== undefined);
+    shops = shops.map((existing) => (existing === placement ? (newPlacement ?? placement) : existing));
   }
   return shops;
 }

@@ -15,37 +15,39 @@ import { countLinksUnder, findBestFreeBox, isBoxFree, type Obstacles } from "../
 import type { StageSize, StageSizes } from "../stage/stageSizes.ts";
 
 /** Distance between the places that are tried along a line, and from the line to the places beside it. */
-const STEP = 16;
+const CANDIDATE_SPACING_PX = 16;
 const Y_OFFSET = 26;
 const X_GAP = 22;
-const EDGE = 4;
+const EDGE_MARGIN_PX = 4;
 
 /** Places a tag of the first of `sizes` that fits on or beside `lines`, or at a side of the stage if there are none. */
 export function placeTag(
   lines: readonly (readonly Point[])[],
-  taken: Obstacles,
+  obstacles: Obstacles,
   sizes: readonly StageSize[],
 ): Box | undefined {
-  const { width, height } = taken.size;
+  const { width, height } = obstacles.size;
   const sides = [0, width].map((x) => [0, height].map((y) => ({ x, y })));
-  const on = (lines.length === 0 ? sides : lines).flatMap((line) => pointsAlong(line, STEP)).sort((a, b) => a.x - b.x);
+  const linePoints = (lines.length === 0 ? sides : lines)
+    .flatMap((line) => pointsAlong(line, CANDIDATE_SPACING_PX))
+    .sort((a, b) => a.x - b.x);
   for (const size of sizes) {
-    const aside = size.width / 2 + X_GAP;
+    const offsetX = size.width / 2 + X_GAP;
     const offsets = [
       [0, 0],
       [0, -Y_OFFSET],
       [0, Y_OFFSET],
-      [-aside, 0],
-      [aside, 0],
+      [-offsetX, 0],
+      [offsetX, 0],
     ] as const;
     const boxes = offsets
-      .flatMap(([dx, dy]) => on.map(({ x, y }) => boxCentredAt({ x: x + dx, y: y + dy }, size)))
+      .flatMap(([dx, dy]) => linePoints.map(({ x, y }) => boxCentredAt({ x: x + dx, y: y + dy }, size)))
       .map(({ x, y }) => ({
         ...size,
-        x: Math.round(clampBetween(EDGE, x, width - size.width - EDGE)),
-        y: Math.round(clampBetween(EDGE, y, height - size.height - EDGE)),
+        x: Math.round(clampBetween(EDGE_MARGIN_PX, x, width - size.width - EDGE_MARGIN_PX)),
+        y: Math.round(clampBetween(EDGE_MARGIN_PX, y, height - size.height - EDGE_MARGIN_PX)),
       }));
-    const box = findBestFreeBox(boxes, taken);
+    const box = findBestFreeBox(boxes, obstacles);
     if (box !== undefined) return box;
   }
   return undefined;
@@ -68,40 +70,43 @@ const FIGURE_GAP = 8;
 const GLYPH_GAP = 20;
 
 /** Places on both sides of `lines`, starting from their upper ends. */
-function listPlacesBeside(lines: readonly (readonly Point[])[], size: StageSize): readonly Box[] {
-  const places = lines.flatMap((line) => {
-    const pieces = segmentsOf(pointsAlong(line, STEP / 2));
-    return pieces.map((piece, at) => ({ ...piece, rank: STEP * Math.min(at, pieces.length - at) + piece.a.y }));
+function listCandidatesBeside(lines: readonly (readonly Point[])[], size: StageSize): readonly Box[] {
+  const candidates = lines.flatMap((line) => {
+    const segments = segmentsOf(pointsAlong(line, CANDIDATE_SPACING_PX / 2));
+    return segments.map((segment, index) => ({
+      ...segment,
+      rank: CANDIDATE_SPACING_PX * Math.min(index, segments.length - index) + segment.a.y,
+    }));
   });
-  return places
-    .sort((one, other) => one.rank - other.rank)
+  return candidates
+    .sort((a, b) => a.rank - b.rank)
     .flatMap(({ a, b }) => {
       const { x, y } = direction(a, b);
-      const reach = (Math.abs(y) * size.width + Math.abs(x) * size.height) / 2;
-      const offsets = LINE_GAPS.flatMap((gap) => [reach + gap, -reach - gap]);
-      return offsets.map((by) => boxCentredAt({ x: a.x - y * by, y: a.y + x * by }, size));
+      const halfExtent = (Math.abs(y) * size.width + Math.abs(x) * size.height) / 2;
+      const offsets = LINE_GAPS.flatMap((gap) => [halfExtent + gap, -halfExtent - gap]);
+      return offsets.map((offset) => boxCentredAt({ x: a.x - y * offset, y: a.y + x * offset }, size));
     });
 }
 
 /** The label stands beside its line, near an end. It drops its age before it covers a link or, at worst, the line. */
 export function placePartitionLabel(
   lines: readonly (readonly Point[])[],
-  taken: Obstacles,
+  obstacles: Obstacles,
   { scope, isTerse }: StageSizes,
 ): PartitionLabel | undefined {
   const textSize = scope === "presented" || isTerse ? 13 : 15;
   const sizes = LABEL_WIDTHS_EM.map((em) => ({ width: Math.ceil(em * textSize), height: LABEL_HEIGHT }));
-  const walled = { ...taken, walls: lines.flatMap(segmentsOf) };
+  const obstaclesWithLines = { ...obstacles, walls: lines.flatMap(segmentsOf) };
   const spacious = {
-    ...walled,
-    discs: taken.discs.map((disc) => ({ ...disc, radius: disc.radius + GLYPH_GAP })),
-    boxes: taken.boxes.map((box) => inflateBox(box, FIGURE_GAP)),
+    ...obstaclesWithLines,
+    discs: obstacles.discs.map((disc) => ({ ...disc, radius: disc.radius + GLYPH_GAP })),
+    boxes: obstacles.boxes.map((box) => inflateBox(box, FIGURE_GAP)),
   };
-  const places = sizes.flatMap((size) => listPlacesBeside(lines, size));
+  const candidates = sizes.flatMap((size) => listCandidatesBeside(lines, size));
   const box =
-    places.find((place) => countLinksUnder(place, taken) === 0 && isBoxFree(place, spacious)) ??
-    findBestFreeBox(places, walled) ??
-    placeTag(lines, taken, sizes);
+    candidates.find((candidate) => countLinksUnder(candidate, obstacles) === 0 && isBoxFree(candidate, spacious)) ??
+    findBestFreeBox(candidates, obstaclesWithLines) ??
+    placeTag(lines, obstacles, sizes);
   if (box === undefined) return undefined;
   const [nearest = box] = lines.flat().sort((a, b) => distanceToBox(a, box) - distanceToBox(b, box));
   const align = nearest.x < box.x ? "start" : nearest.x > box.x + box.width ? "end" : "center";

@@ -9,10 +9,10 @@ export interface VoronoiSite extends Point {
 }
 
 /** The side assigned to four distant sentinel points, which make every border finite. */
-const OUTSIDE = -1;
+const OUTSIDE_SIDE = -1;
 
 /** The share of the free space around the border that smoothing may use. The rest is left for labels. */
-const SLACK_SHARE = 0.8;
+const SLACK_FRACTION = 0.8;
 
 export interface VoronoiBorder {
   readonly lines: readonly (readonly Point[])[];
@@ -22,36 +22,36 @@ export interface VoronoiBorder {
 
 /** Traces the border within `frame`, with points `step` apart and, where possible, `clearance` away from all sites. */
 export function traceVoronoiBorder(
-  own: readonly VoronoiSite[],
+  inputSites: readonly VoronoiSite[],
   frame: Box,
   step: number,
   clearance: number,
 ): VoronoiBorder {
-  const far = cornersOf(inflateBox(frame, 4 * (frame.width + frame.height)));
+  const sentinels = cornersOf(inflateBox(frame, 4 * (frame.width + frame.height)));
   // The triangulation drops one of two sites that are nearly the same, and its search for the nearest may then never end.
-  const whole = own.map(({ x, y, side }): VoronoiSite => ({ x: Math.round(x), y: Math.round(y), side }));
-  const distinct = new Map(whole.map((site) => [`${site.x} ${site.y}`, site]));
-  const sites = [...distinct.values(), ...far.map((corner): VoronoiSite => ({ ...corner, side: OUTSIDE }))];
+  const roundedSites = inputSites.map(({ x, y, side }): VoronoiSite => ({ x: Math.round(x), y: Math.round(y), side }));
+  const distinct = new Map(roundedSites.map((site) => [`${site.x} ${site.y}`, site]));
+  const sites = [...distinct.values(), ...sentinels.map((corner): VoronoiSite => ({ ...corner, side: OUTSIDE_SIDE }))];
   const delaunay = Delaunay.from(sites.map(({ x, y }): [number, number] => [x, y]));
   let nearest = 0;
   const clearanceAt = (point: Point) => {
     nearest = delaunay.find(point.x, point.y, nearest);
     return distance(point, sites[nearest] ?? point);
   };
-  const inner = inflateBox(frame, -step);
-  const toCorridorPoint = ({ x, y }: Point, at: number, line: readonly Point[]): CorridorPoint => {
+  const innerFrame = inflateBox(frame, -step);
+  const toCorridorPoint = ({ x, y }: Point, index: number, line: readonly Point[]): CorridorPoint => {
     // An end slides along the edge of the frame, or stays where it meets other lines.
-    const isEnd = at === 0 || at === line.length - 1;
+    const isEndpoint = index === 0 || index === line.length - 1;
     return {
       x,
       y,
-      slack: SLACK_SHARE * Math.max(0, clearanceAt({ x, y }) - clearance),
-      locksX: isEnd && contains(inner, { x: inner.x, y }),
-      locksY: isEnd && (contains(inner, { x, y }) || !contains(inner, { x: inner.x, y })),
+      slack: SLACK_FRACTION * Math.max(0, clearanceAt({ x, y }) - clearance),
+      locksX: isEndpoint && contains(innerFrame, { x: innerFrame.x, y }),
+      locksY: isEndpoint && (contains(innerFrame, { x, y }) || !contains(innerFrame, { x: innerFrame.x, y })),
     };
   };
   const lines = edgesBetween(delaunay, sites)
-    .flatMap((line) => partsIn(frame, pointsAlong(startOutside(frame, line), step)))
+    .flatMap((line) => clipToFrame(frame, pointsAlong(rotateToStartOutside(frame, line), step)))
     .map((line) => smoothCurve(line.map(toCorridorPoint)));
   return { lines, room: Math.min(...lines.flat().map(clearanceAt)) };
 }
@@ -59,34 +59,40 @@ export function traceVoronoiBorder(
 /** The Voronoi edges between cells of two sides, joined to lines. A line ends where three sides meet, or far outside. */
 function edgesBetween(delaunay: Delaunay<unknown>, sites: readonly VoronoiSite[]): readonly (readonly Point[])[] {
   const { circumcenters } = delaunay.voronoi();
-  const sideAt = (edge: number) => sites[delaunay.triangles[edge] ?? -1]?.side ?? OUTSIDE;
+  const sideAt = (edge: number) => sites[delaunay.triangles[edge] ?? -1]?.side ?? OUTSIDE_SIDE;
   // A corner of a cell is the circumcentre of a triangle, and two triangles with a common side have an edge between theirs.
-  const ways = new Map<number, Set<number>>();
-  for (const [edge, twin] of delaunay.halfedges.entries()) {
-    if (sideAt(edge) === sideAt(twin) || sideAt(edge) === OUTSIDE || sideAt(twin) === OUTSIDE) continue;
+  const neighboursByCorner = new Map<number, Set<number>>();
+  for (const [edge, oppositeEdge] of delaunay.halfedges.entries()) {
+    if (sideAt(edge) === sideAt(oppositeEdge) || sideAt(edge) === OUTSIDE_SIDE || sideAt(oppositeEdge) === OUTSIDE_SIDE)
+      continue;
     const corner = Math.floor(edge / 3);
-    ways.set(corner, (ways.get(corner) ?? new Set<number>()).add(Math.floor(twin / 3)));
+    neighboursByCorner.set(
+      corner,
+      (neighboursByCorner.get(corner) ?? new Set<number>()).add(Math.floor(oppositeEdge / 3)),
+    );
   }
-  const ends = new Set([...ways].flatMap(([corner, { size }]) => (size === 2 ? [] : [corner])));
+  const endCorners = new Set([...neighboursByCorner].flatMap(([corner, { size }]) => (size === 2 ? [] : [corner])));
   const lines: Point[][] = [];
   // After the lines from all ends only closed lines are left, around a side that another one surrounds.
-  for (const start of [...ends, ...ways.keys()]) {
-    for (const first of ways.get(start) ?? []) {
+  for (const start of [...endCorners, ...neighboursByCorner.keys()]) {
+    for (const first of neighboursByCorner.get(start) ?? []) {
       const corners = [start];
       for (let [from, to]: (number | undefined)[] = [start, first]; from !== undefined && to !== undefined; ) {
-        ways.get(from)?.delete(to);
-        ways.get(to)?.delete(from);
+        neighboursByCorner.get(from)?.delete(to);
+        neighboursByCorner.get(to)?.delete(from);
         corners.push(to);
-        [from, to] = ends.has(to) ? [] : [to, ...(ways.get(to) ?? [])];
+        [from, to] = endCorners.has(to) ? [] : [to, ...(neighboursByCorner.get(to) ?? [])];
       }
-      lines.push(corners.map((at) => ({ x: circumcenters[2 * at] ?? 0, y: circumcenters[2 * at + 1] ?? 0 })));
+      lines.push(
+        corners.map((corner) => ({ x: circumcenters[2 * corner] ?? 0, y: circumcenters[2 * corner + 1] ?? 0 })),
+      );
     }
   }
   return lines;
 }
 
 /** Restarts a closed line outside `frame`, so that its visible part is one piece without a kink. */
-function startOutside(frame: Box, line: readonly Point[]): readonly Point[] {
+function rotateToStartOutside(frame: Box, line: readonly Point[]): readonly Point[] {
   const [first, last] = [line[0], line.at(-1)];
   const start = line.findIndex((point) => !contains(frame, point));
   const isClosed = first !== undefined && last !== undefined && distance(first, last) === 0;
@@ -94,7 +100,7 @@ function startOutside(frame: Box, line: readonly Point[]): readonly Point[] {
 }
 
 /** The parts of a line that are inside `frame`. */
-function partsIn(frame: Box, line: readonly Point[]): readonly (readonly Point[])[] {
+function clipToFrame(frame: Box, line: readonly Point[]): readonly (readonly Point[])[] {
   const parts: Point[][] = [[]];
   for (const point of line) {
     if (contains(frame, point)) parts.at(-1)?.push(point);

@@ -8,32 +8,32 @@ import {
   WORDS,
 } from "../stage/stageSizes.ts";
 
-const LARGE: CopySpace = { width: 232, height: 66, textSize: 24, isCompact: false };
-const MEDIUM: CopySpace = { width: 176, height: 56, textSize: 20, isCompact: false };
-const SMALL: CopySpace = { width: 132, height: 52, textSize: 17, isCompact: true };
-const TINY: CopySpace = { width: 100, height: 44, textSize: 15, isCompact: true };
-const NARROW: CopySpace = { ...TINY, width: 74 };
+const LARGE_COPY: CopySpace = { width: 232, height: 66, textSize: 24, isCompact: false };
+const MEDIUM_COPY: CopySpace = { width: 176, height: 56, textSize: 20, isCompact: false };
+const SMALL_COPY: CopySpace = { width: 132, height: 52, textSize: 17, isCompact: true };
+const TINY_COPY: CopySpace = { width: 100, height: 44, textSize: 15, isCompact: true };
+const NARROW_COPY: CopySpace = { ...TINY_COPY, width: 74 };
 
-const PLAIN = { ...WORDS, detail: "plain", clientLabel: { width: 108, height: 32 } } as const;
-const ROOMY = { ...PLAIN, backlogLines: 1, clientLabel: { width: 124, height: 36 } } as const;
-const TERSE = { ...PLAIN, isTerse: true, hidesLog: true, least: 0.3 } as const;
-const BARE = { ...TERSE, shows: "log", copy: TINY } as const;
+const PLAIN_VARIANT = { ...WORDS, detail: "plain", clientLabel: { width: 108, height: 32 } } as const;
+const ROOMY_VARIANT = { ...PLAIN_VARIANT, backlogLines: 1, clientLabel: { width: 124, height: 36 } } as const;
+const TERSE_VARIANT = { ...PLAIN_VARIANT, isTerse: true, hidesLog: true, least: 0.3 } as const;
+const LOG_ONLY_VARIANT = { ...TERSE_VARIANT, shows: "log", copy: TINY_COPY } as const;
 
 /** Ordered from most to least detailed. The log goes first, then the role, and then the space for the captions. */
 const WITH_LEADER: readonly DisplayVariant[] = [
-  { ...ROOMY, textSize: LARGE_TEXT_SIZE, copy: LARGE, least: 0.85, worth: 1.6 },
-  { ...ROOMY, textSize: 15, copy: MEDIUM, least: 0.7, worth: 1.25 },
-  { ...PLAIN, copy: MEDIUM, least: 0.65, worth: 1.2 },
-  { ...PLAIN, copy: SMALL, hidesLog: true, worth: 0.85 },
-  { ...TERSE, copy: SMALL, least: 0.5, worth: 0.66 },
-  { ...TERSE, copy: TINY, worth: 0.55 },
-  { ...BARE, worth: 0.4 },
-  { ...BARE, clientLabel: { width: 68, height: 46 }, worth: 0.38 },
-  { ...BARE, copy: NARROW, clientLabel: { width: 68, height: 46 }, worth: 0.25 },
-  { ...BARE, clientLabel: undefined, least: 0.24, worth: 0.15 },
-  { ...BARE, copy: NARROW, clientLabel: undefined, least: 0.24, worth: 0.1 },
+  { ...ROOMY_VARIANT, textSize: LARGE_TEXT_SIZE, copy: LARGE_COPY, least: 0.85, worth: 1.6 },
+  { ...ROOMY_VARIANT, textSize: 15, copy: MEDIUM_COPY, least: 0.7, worth: 1.25 },
+  { ...PLAIN_VARIANT, copy: MEDIUM_COPY, least: 0.65, worth: 1.2 },
+  { ...PLAIN_VARIANT, copy: SMALL_COPY, hidesLog: true, worth: 0.85 },
+  { ...TERSE_VARIANT, copy: SMALL_COPY, least: 0.5, worth: 0.66 },
+  { ...TERSE_VARIANT, copy: TINY_COPY, worth: 0.55 },
+  { ...LOG_ONLY_VARIANT, worth: 0.4 },
+  { ...LOG_ONLY_VARIANT, clientLabel: { width: 68, height: 46 }, worth: 0.38 },
+  { ...LOG_ONLY_VARIANT, copy: NARROW_COPY, clientLabel: { width: 68, height: 46 }, worth: 0.25 },
+  { ...LOG_ONLY_VARIANT, clientLabel: undefined, least: 0.24, worth: 0.15 },
+  { ...LOG_ONLY_VARIANT, copy: NARROW_COPY, clientLabel: undefined, least: 0.24, worth: 0.1 },
   // Only the accessible names are left.
-  { ...BARE, shows: "nothing", copy: undefined, clientLabel: undefined, least: 0.18, worth: 0.0005 },
+  { ...LOG_ONLY_VARIANT, shows: "nothing", copy: undefined, clientLabel: undefined, least: 0.18, worth: 0.0005 },
 ];
 
 /** Without a log, a second version is rare, and the label says more than the row of recent items. */
@@ -42,16 +42,16 @@ const LEADERLESS: readonly DisplayVariant[] = WITH_LEADER.map((form) => ({
   hidesLog: true,
   backlogLines: 0,
   textSize: Math.min(form.textSize, 15),
-  copy: form.copy === LARGE ? { ...LARGE, width: MEDIUM.width } : form.copy,
+  copy: form.copy === LARGE_COPY ? { ...LARGE_COPY, width: MEDIUM_COPY.width } : form.copy,
 }));
 
 const WITH_MARKS: readonly DisplayVariant[] = [
-  { ...PLAIN, detail: "full", hasNote: true, copy: MEDIUM, least: 0.65, worth: 6 },
-  { ...PLAIN, detail: "short", hasNote: true, copy: SMALL, worth: 3.5 },
+  { ...PLAIN_VARIANT, detail: "full", hasNote: true, copy: MEDIUM_COPY, least: 0.65, worth: 6 },
+  { ...PLAIN_VARIANT, detail: "short", hasNote: true, copy: SMALL_COPY, worth: 3.5 },
 ];
 
 export function listFollowingVariants(scope: StageScope, hasLeader: boolean): readonly DisplayVariant[] {
-  const plain = hasLeader ? WITH_LEADER : LEADERLESS;
-  if (scope === "presented") return plain.filter(({ textSize }) => textSize === SMALL_TEXT_SIZE);
-  return scope === "all" ? [...WITH_MARKS, ...plain] : plain;
+  const variants = hasLeader ? WITH_LEADER : LEADERLESS;
+  if (scope === "presented") return variants.filter(({ textSize }) => textSize === SMALL_TEXT_SIZE);
+  return scope === "all" ? [...WITH_MARKS, ...variants] : variants;
 }

@@ -4,7 +4,7 @@ import { headingOnPath, type LinkPath, linkPathLength, pointOnPath } from "../ne
 import { isBoxFree, type Obstacles } from "../stage/freeSpace.ts";
 import type { StageSize } from "../stage/stageSizes.ts";
 
-interface Spot extends Box {
+interface LabelSlot extends Box {
   /** The position along the link, from 0 to 1. */
   readonly share: number;
   /** The distance to the right of the link. */
@@ -16,53 +16,63 @@ export interface LabelTrack {
   readonly path: LinkPath;
   readonly taken: Obstacles;
   /** Those nearest to the link come first. */
-  readonly spots: readonly Spot[];
+  readonly spots: readonly LabelSlot[];
 }
 
-const SPOT_SPACING = 8;
+const SLOT_SPACING_PX = 8;
 const OFFSETS = [0, ...[8, 16, 24, 32, 42, 54, 68, 84, 102].flatMap((offset) => [offset, -offset])];
 /** A label slides this many times further along its link rather than leave the link. */
 const OFFSET_COST = 6;
 /** If its link is too short, a label may stand this far beyond either end. */
-const OVERHANG = 64;
+const MAX_OVERHANG_PX = 64;
 
-function createSpot(path: LinkPath, size: StageSize, share: number, offset: number): Spot {
-  const { x, y } = headingOnPath(path, share);
-  return { ...boxCentredAt(movePoint(pointOnPath(path, share), { x: -y, y: x }, offset), size), share, offset };
+function createSlot(path: LinkPath, size: StageSize, fraction: number, offset: number): LabelSlot {
+  const { x, y } = headingOnPath(path, fraction);
+  return {
+    ...boxCentredAt(movePoint(pointOnPath(path, fraction), { x: -y, y: x }, offset), size),
+    share: fraction,
+    offset,
+  };
 }
 
 /** `end` is the share of the link that the message will cover. */
-export function findLabelTrack(path: LinkPath, size: StageSize, end: number, taken: Obstacles): LabelTrack {
+export function findLabelTrack(path: LinkPath, size: StageSize, end: number, obstacles: Obstacles): LabelTrack {
   const length = Math.max(1, linkPathLength(path));
-  const listSpots = (from: number, to: number): readonly Spot[] => {
-    const steps = Math.max(1, Math.ceil(((to - from) * length) / SPOT_SPACING));
+  const listSlots = (from: number, to: number): readonly LabelSlot[] => {
+    const steps = Math.max(1, Math.ceil(((to - from) * length) / SLOT_SPACING_PX));
     const shares = Array.from({ length: steps + 1 }, (_, step) => from + ((to - from) * step) / steps);
-    const spots = OFFSETS.flatMap((offset) => shares.map((share) => createSpot(path, size, share, offset)));
-    return spots.filter((spot) => isBoxFree(spot, taken));
+    const slots = OFFSETS.flatMap((offset) => shares.map((fraction) => createSlot(path, size, fraction, offset)));
+    return slots.filter((slot) => isBoxFree(slot, obstacles));
   };
-  const beyond = OVERHANG / length;
-  const within = listSpots(0, end);
-  const isShort = within.length === 0 || end * length < size.width;
-  return { path, taken, spots: isShort ? [...within, ...listSpots(-beyond, end + beyond)] : within };
+  const overhangFraction = MAX_OVERHANG_PX / length;
+  const slotsWithinLink = listSlots(0, end);
+  const isLinkTooShort = slotsWithinLink.length === 0 || end * length < size.width;
+  return {
+    path,
+    taken: obstacles,
+    spots: isLinkTooShort
+      ? [...slotsWithinLink, ...listSlots(-overhangFraction, end + overhangFraction)]
+      : slotsWithinLink,
+  };
 }
 
-/** The label's box at `progress`, from 0 to 1, clear of `others`. Undefined if there is no space left. */
+/** The label's box at `progress`, from 0 to 1, clear of `otherLabels`. Undefined if there is no space left. */
 export function placeOnTrack(
   { path, taken, spots }: LabelTrack,
   progress: number,
-  others: readonly Box[],
+  otherLabels: readonly Box[],
 ): Box | undefined {
   const [first] = spots;
   if (first === undefined) return undefined;
   const last = spots[spots.findIndex(({ offset }) => offset !== first.offset) - 1] ?? first;
-  const wanted = createSpot(path, first, first.share + progress * (last.share - first.share), first.offset);
-  const isClear = (box: Box): boolean => others.every((other) => gapBetween(box, other) >= 1);
-  if (isClear(wanted) && isBoxFree(wanted, taken)) return wanted;
-  let best: Spot | undefined;
-  let least = Number.POSITIVE_INFINITY;
-  for (const spot of spots) {
-    const cost = distance(spot, wanted) + OFFSET_COST * Math.abs(spot.offset);
-    if (cost < least && isClear(spot)) [best, least] = [spot, cost];
+  const idealSlot = createSlot(path, first, first.share + progress * (last.share - first.share), first.offset);
+  const isClear = (box: Box): boolean => otherLabels.every((otherBox) => gapBetween(box, otherBox) >= 1);
+  if (isClear(idealSlot) && isBoxFree(idealSlot, taken)) return idealSlot;
+  let bestSlot: LabelSlot | undefined;
+  let minCost = Number.POSITIVE_INFINITY;
+  for (const slot of spots) {
+    const cost = distance(slot, idealSlot) + OFFSET_COST * Math.abs(slot.offset);
+    if (cost < minCost && isClear(slot)) [bestSlot, minCost] = [slot, cost];
   }
-  return best;
+  return bestSlot;
 }

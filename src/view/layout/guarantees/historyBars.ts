@@ -77,12 +77,12 @@ function endOfLabel({ left, retryX, operation }: HistoryBar): number {
 }
 
 /** Starts a bar at `x` or later, in the client's first free lane and clear of the previous label there. */
-function startBar(operation: ItemOperation, x: number, earlier: readonly HistoryBar[]): HistoryBar {
-  const own = earlier.filter((bar) => bar.operation.client === operation.client);
-  const occupied = new Set(own.filter(({ right }) => right > x).map(({ lane }) => lane));
+function startBar(operation: ItemOperation, x: number, earlierBars: readonly HistoryBar[]): HistoryBar {
+  const clientBars = earlierBars.filter((bar) => bar.operation.client === operation.client);
+  const occupiedLanes = new Set(clientBars.filter(({ right }) => right > x).map(({ lane }) => lane));
   let lane = 0;
-  while (occupied.has(lane)) lane += 1;
-  const left = Math.max(x, ...own.filter((bar) => bar.lane === lane).map(endOfLabel));
+  while (occupiedLanes.has(lane)) lane += 1;
+  const left = Math.max(x, ...clientBars.filter((bar) => bar.lane === lane).map(endOfLabel));
   return { operation, lane, left, right: Number.POSITIVE_INFINITY };
 }
 
@@ -91,18 +91,18 @@ export function layOutHistory(operations: readonly ItemOperation[], hasDots = tr
   const marks = listTimeMarks(operations);
   const intervals = marks.map(({ time }, index) => time - (marks[index - 1]?.time ?? time));
   const longest = Math.max(1, ...intervals);
-  const placed = new Map<ItemOperation, HistoryBar>();
+  const barByOperation = new Map<ItemOperation, HistoryBar>();
   let x = hasDots ? LEAD_IN_EM : 0;
   for (const [index, { operation, kind }] of marks.entries()) {
     x += MIN_STEP_EM + (MAX_STRETCH_EM * (intervals[index] ?? 0)) / longest;
-    const bar = placed.get(operation) ?? startBar(operation, x, [...placed.values()]);
+    const bar = barByOperation.get(operation) ?? startBar(operation, x, [...barByOperation.values()]);
     x = Math.max(x, { start: bar.left, retry: endOfLabel(bar), end: bar.left + MIN_BAR_EM }[kind]);
-    placed.set(operation, { ...bar, ...{ start: {}, retry: { retryX: x }, end: { right: x } }[kind] });
+    barByOperation.set(operation, { ...bar, ...{ start: {}, retry: { retryX: x }, end: { right: x } }[kind] });
   }
-  const bars = [...placed.values()];
-  const open = operations.filter(({ endedAt }) => endedAt === undefined);
-  const margin = hasDots && open.some(({ kind }) => kind === "write") ? NEVER_SLOT_EM : MIN_STEP_EM;
-  const width = Math.max(x + (open.length > 0 ? MIN_BAR_EM : 0) + margin, ...bars.map(endOfLabel));
+  const bars = [...barByOperation.values()];
+  const pendingOperations = operations.filter(({ endedAt }) => endedAt === undefined);
+  const margin = hasDots && pendingOperations.some(({ kind }) => kind === "write") ? NEVER_SLOT_EM : MIN_STEP_EM;
+  const width = Math.max(x + (pendingOperations.length > 0 ? MIN_BAR_EM : 0) + margin, ...bars.map(endOfLabel));
   return { width, bars: bars.map((bar) => (Number.isFinite(bar.right) ? bar : { ...bar, right: width - margin })) };
 }
 
@@ -112,8 +112,8 @@ export function listLanes(
   bars: readonly HistoryBar[],
 ): readonly { readonly client: ClientId; readonly lane: number; readonly bars: readonly HistoryBar[] }[] {
   return clients.flatMap((client) => {
-    const own = bars.filter(({ operation }) => operation.client === client);
-    const length = 1 + Math.max(0, ...own.map(({ lane }) => lane));
-    return Array.from({ length }, (_, lane) => ({ client, lane, bars: own.filter((bar) => bar.lane === lane) }));
+    const clientBars = bars.filter(({ operation }) => operation.client === client);
+    const length = 1 + Math.max(0, ...clientBars.map(({ lane }) => lane));
+    return Array.from({ length }, (_, lane) => ({ client, lane, bars: clientBars.filter((bar) => bar.lane === lane) }));
   });
 }

@@ -39,13 +39,13 @@ export function centreDots(bars: readonly HistoryBar[]): readonly HistoryDot[] {
 
 /** Applies the operations to a single replica, from the leftmost dot to the rightmost. */
 export function applyDots(dots: readonly HistoryDot[], initial: number): readonly SequenceStep[] {
-  let held = initial;
+  let registerValue = initial;
   return dots
     .filter((dot) => !isOffBar(dot))
     .sort((a, b) => a.x - b.x)
     .map((dot) => {
-      if (dot.bar.operation.kind === "write") held = dot.bar.operation.value ?? held;
-      return { ...dot, held };
+      if (dot.bar.operation.kind === "write") registerValue = dot.bar.operation.value ?? registerValue;
+      return { ...dot, held: registerValue };
     });
 }
 
@@ -57,7 +57,9 @@ export function arrangeDots(bars: readonly HistoryBar[], sequence: readonly numb
   for (const [index, bar] of sorted.entries()) {
     const earliest = Math.max(x, bar.left);
     // Leave an equal share of the space for each dot that must still fit before the end of a later bar.
-    x = earliest + Math.min(...sorted.slice(index).map(({ right }, between) => (right - earliest) / (between + 2)));
+    x =
+      earliest +
+      Math.min(...sorted.slice(index).map(({ right }, stepsBetween) => (right - earliest) / (stepsBetween + 2)));
     positions.set(bar, x);
   }
   return centreDots(bars).map(({ bar }) => placeDot(bar, positions.get(bar) ?? Number.POSITIVE_INFINITY));
@@ -66,10 +68,10 @@ export function arrangeDots(bars: readonly HistoryBar[], sequence: readonly numb
 /** Moves a dot just past the next dot or end of a bar, so that the keyboard can reach every possible sequence. */
 export function stepDot({ bar, x }: HistoryDot, dots: readonly HistoryDot[], direction: 1 | -1): HistoryDot {
   const marks = dots
-    .flatMap((other) => [other.bar.left, other.bar.right, ...(other.bar === bar ? [] : [other.x])])
-    .filter((mark) => mark >= bar.left && mark <= bar.right)
+    .flatMap((dot) => [dot.bar.left, dot.bar.right, ...(dot.bar === bar ? [] : [dot.x])])
+    .filter((markX) => markX >= bar.left && markX <= bar.right)
     .sort((a, b) => a - b);
-  const stops = marks.slice(1).map((mark, index) => (mark + (marks[index] ?? mark)) / 2);
+  const stops = marks.slice(1).map((markX, index) => (markX + (marks[index] ?? markX)) / 2);
   const next = direction > 0 ? stops.find((stop) => stop > x) : stops.findLast((stop) => stop < x);
   return placeDot(bar, next ?? direction * Number.POSITIVE_INFINITY);
 }

@@ -43,8 +43,8 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
   const { scope, scale, isTerse, shows } = ring;
   const terse = STAGE_SCOPES[scope].forms.filter((form) => form.isTerse).slice(0, 1);
   const forms = [...(isTerse || isSpent ? [] : [ring]), ...terse, ...(shows === "words" ? [] : [ring])];
-  const scales = SCALE_RATIOS[isSpent ? "spent" : "usual"].map((share) =>
-    Math.max(share * scale, Math.min(scale, MIN_SCALE)),
+  const scales = SCALE_RATIOS[isSpent ? "spent" : "usual"].map((ratio) =>
+    Math.max(ratio * scale, Math.min(scale, MIN_SCALE)),
   );
   return forms.flatMap((form) =>
     [...new Set(scales)].map((smaller) =>
@@ -59,59 +59,70 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
 }
 
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */
-function centresFor({ near }: NonVoter, reach: number, fit: StageFit, avoidsClients: boolean): readonly Point[] {
+function listCandidateCentres(
+  { near }: NonVoter,
+  outerRadius: number,
+  fit: StageFit,
+  avoidsClients: boolean,
+): readonly Point[] {
   const { field, sizes, stands, links, cards, shops } = fit;
   const ring = stands.filter(({ own }) => own === undefined);
   const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
-  const discs = stands.map((stand) => replicaDisc(stand, sizes));
+  const discs = stands.map((position) => replicaDisc(position, sizes));
   const boxes = [...cards, ...shops.flatMap(clientBoxes)];
   const lines = [...links, ...fit.controllerLinks, ...shops.map(clientLinkSegment)];
-  const mate = ring.find(({ replicaId }) => replicaId === near);
+  const nearbyVoter = ring.find(({ replicaId }) => replicaId === near);
   const pills = shops.map(({ pill }) => inflateBox(pill, sizes.air));
   const corner = { x: field.x + field.width, y: field.y + field.height };
-  const found: (Point & { readonly cost: number })[] = [];
-  for (let x = corner.x - reach - 1; x >= field.x + reach; x -= GRID_STEP) {
-    for (let y = corner.y - reach - 1; y >= field.y + reach; y -= GRID_STEP) {
-      const at = { x, y };
+  const candidates: (Point & { readonly cost: number })[] = [];
+  for (let x = corner.x - outerRadius - 1; x >= field.x + outerRadius; x -= GRID_STEP) {
+    for (let y = corner.y - outerRadius - 1; y >= field.y + outerRadius; y -= GRID_STEP) {
+      const centre = { x, y };
       const nearest = Math.min(
         // Leave enough space between two glyphs to see a message.
-        ...discs.map((disc) => distance(disc, at) - disc.radius - sizes.air),
-        ...boxes.map((box) => distanceToBox(at, box)),
-        ...lines.map((line) => distanceToSegment(at, line)),
+        ...discs.map((disc) => distance(disc, centre) - disc.radius - sizes.air),
+        ...boxes.map((box) => distanceToBox(centre, box)),
+        ...lines.map((line) => distanceToSegment(centre, line)),
       );
-      if (nearest < reach + sizes.air || (ring.length > 2 && isInPolygon(hull, at))) continue;
-      if (avoidsClients && ring.some((a) => pills.some((pill) => segmentIntersectsBox({ a, b: at }, pill)))) continue;
+      if (nearest < outerRadius + sizes.air || (ring.length > 2 && isInPolygon(hull, centre))) continue;
+      if (avoidsClients && ring.some((a) => pills.some((pill) => segmentIntersectsBox({ a, b: centre }, pill))))
+        continue;
       // Penalise positions whose link to a voter runs under a card, since any voter may become leader.
-      const behind = ring.filter((a) => boxes.some((box) => segmentIntersectsBox({ a, b: at }, box)));
-      const hidden = behind.length / ring.length;
-      const toEdge = Math.min(x - field.x, corner.x - x, y - field.y, corner.y - y);
-      const room = Math.min(nearest, 2 * toEdge, 2.6 * reach);
-      const away = mate === undefined ? 0.1 * distance(corner, at) : distance(mate, at);
-      found.push({ x, y, cost: 14 * reach * hidden - 2 * room + away });
+      const blockedReplicas = ring.filter((a) => boxes.some((box) => segmentIntersectsBox({ a, b: centre }, box)));
+      const blockedFraction = blockedReplicas.length / ring.length;
+      const distanceToEdge = Math.min(x - field.x, corner.x - x, y - field.y, corner.y - y);
+      const clearance = Math.min(nearest, 2 * distanceToEdge, 2.6 * outerRadius);
+      const distanceCost = nearbyVoter === undefined ? 0.1 * distance(corner, centre) : distance(nearbyVoter, centre);
+      candidates.push({ x, y, cost: 14 * outerRadius * blockedFraction - 2 * clearance + distanceCost });
     }
   }
-  return found.sort((a, b) => a.cost - b.cost);
+  return candidates.sort((a, b) => a.cost - b.cost);
 }
 
 /** Adds one non-voter to the layout. Returns undefined if it does not fit. */
-function placeNonVoter(fit: StageFit, outsider: NonVoter, avoidsClients: boolean): StageFit | undefined {
-  for (const own of sizesFor(outsider, fit.sizes)) {
-    for (const { x, y } of centresFor(outsider, own.reach, fit, avoidsClients && !outsider.isSpent)) {
-      const stand: ReplicaPosition = { replicaId: outsider.replicaId, x: Math.round(x), y: Math.round(y), own };
-      const stands = [...fit.stands, stand];
-      const card = placeCard(stand, own.card, { ...fit, stands });
-      if (card !== undefined) return { ...fit, stands, cards: [...fit.cards, card] };
+function placeNonVoter(fit: StageFit, nonVoter: NonVoter, avoidsClients: boolean): StageFit | undefined {
+  for (const ownSizes of sizesFor(nonVoter, fit.sizes)) {
+    for (const { x, y } of listCandidateCentres(nonVoter, ownSizes.reach, fit, avoidsClients && !nonVoter.isSpent)) {
+      const position: ReplicaPosition = {
+        replicaId: nonVoter.replicaId,
+        x: Math.round(x),
+        y: Math.round(y),
+        own: ownSizes,
+      };
+      const positions = [...fit.stands, position];
+      const card = placeCard(position, ownSizes.card, { ...fit, stands: positions });
+      if (card !== undefined) return { ...fit, stands: positions, cards: [...fit.cards, card] };
     }
   }
   return undefined;
 }
 
 /** Adds all non-voters. Returns undefined if one does not fit, except that those marked `isSpent` may be omitted. */
-function placeAll(ring: StageFit, outside: readonly NonVoter[], avoidsClients: boolean): StageFit | undefined {
+function placeAll(ring: StageFit, nonVoters: readonly NonVoter[], avoidsClients: boolean): StageFit | undefined {
   let fit = ring;
-  for (const outsider of outside) {
-    const next = placeNonVoter(fit, outsider, avoidsClients);
-    if (next === undefined && !outsider.isSpent) return undefined;
+  for (const nonVoter of nonVoters) {
+    const next = placeNonVoter(fit, nonVoter, avoidsClients);
+    if (next === undefined && !nonVoter.isSpent) return undefined;
     fit = next ?? fit;
   }
   return fit;
@@ -120,44 +131,45 @@ function placeAll(ring: StageFit, outside: readonly NonVoter[], avoidsClients: b
 /** Tries the free space first, then a strip. Returns undefined if neither is large enough. */
 function placeOutsideRing(
   size: StageSize,
-  cast: StageInput,
+  input: StageInput,
   ring: StageFit,
   avoidsClients: boolean,
 ): StageFit | undefined {
-  const { outside = [] } = cast;
-  const needed = outside.filter(({ isSpent }) => !isSpent);
-  const unmoved = placeAll(ring, outside, avoidsClients) ?? placeAll(ring, needed, avoidsClients);
-  if (unmoved !== undefined) return unmoved;
-  const side = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
-  for (const strip of STRIP_WIDTHS.filter((width) => 2 * width < size[side])) {
-    const smaller = fitStretchedRing({ ...size, [side]: size[side] - strip }, cast);
+  const { outside = [] } = input;
+  const activeNonVoters = outside.filter(({ isSpent }) => !isSpent);
+  const fitWithSameRing = placeAll(ring, outside, avoidsClients) ?? placeAll(ring, activeNonVoters, avoidsClients);
+  if (fitWithSameRing !== undefined) return fitWithSameRing;
+  const dimension = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
+  for (const strip of STRIP_WIDTHS.filter((width) => 2 * width < size[dimension])) {
+    const smaller = fitStretchedRing({ ...size, [dimension]: size[dimension] - strip }, input);
     // Columns of clients stand at the edges of the whole stage.
-    if (side === "width" && smaller.seating === "columns") continue;
-    const field = { ...smaller.field, [side]: smaller.field[side] + strip };
-    const fit = placeAll({ ...smaller, field }, needed, avoidsClients);
+    if (dimension === "width" && smaller.seating === "columns") continue;
+    const field = { ...smaller.field, [dimension]: smaller.field[dimension] + strip };
+    const fit = placeAll({ ...smaller, field }, activeNonVoters, avoidsClients);
     if (fit !== undefined) return fit;
   }
   return undefined;
 }
 
-/** Adds the non-voting replicas of `cast` to the layout `ring`. */
-export function withNonVoters(size: StageSize, cast: StageInput, ring: StageFit): StageFit {
-  const { outside = [] } = cast;
+/** Adds the non-voting replicas of `input` to the layout `ring`. */
+export function withNonVoters(size: StageSize, input: StageInput, ring: StageFit): StageFit {
+  const { outside = [] } = input;
   // A message that passed through a client would appear to come from it.
-  const fit = placeOutsideRing(size, cast, ring, true) ?? placeOutsideRing(size, cast, ring, false);
+  const fit = placeOutsideRing(size, input, ring, true) ?? placeOutsideRing(size, input, ring, false);
   if (fit !== undefined) return fit;
   // If no strip is wide enough, put the joining replicas on the ring straight away.
-  const all = [...cast.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
-  return fitStretchedRing(size, { ...cast, far: [], ring: all.sort((a, b) => a - b) });
+  const replicaIds = [...input.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
+  return fitStretchedRing(size, { ...input, far: [], ring: replicaIds.sort((a, b) => a - b) });
 }
 
 /** Links from the leader to the non-voters, except those that are removed and down. */
 export function listNonVoterLinks({ stands }: StageFit, { feeder, outside = [] }: StageInput): StageFit["links"] {
   const a = stands.find(({ replicaId }) => replicaId === feeder);
-  const isFed = (b: ReplicaPosition) => outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
+  const isActiveNonVoter = (b: ReplicaPosition) =>
+    outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
   return a === undefined
     ? []
     : stands.flatMap((b) =>
-        b.own && b !== a && isFed(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
+        b.own && b !== a && isActiveNonVoter(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
       );
 }

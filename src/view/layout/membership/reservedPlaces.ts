@@ -32,11 +32,11 @@ export function fillReservedPlaces(input: StageInput): StageInput | undefined {
 
 /** Removes absent replicas from the full ring, and the links of replicas that are not members. */
 export function vacateUnusedPlaces(fit: StageFit, input: StageInput): StageFit {
-  const present = presentReplicas(input);
+  const presentIds = presentReplicas(input);
   const removed = input.outside?.flatMap(({ replicaId, isRemoved }) => (isRemoved ? replicaId : [])) ?? [];
   const isDrawn = ({ replicaId }: ReplicaPosition) =>
-    present.includes(replicaId) || input.reserved?.announced.includes(replicaId);
-  const isLinked = ({ replicaId }: ReplicaPosition) => present.includes(replicaId) && !removed.includes(replicaId);
+    presentIds.includes(replicaId) || input.reserved?.announced.includes(replicaId);
+  const isLinked = ({ replicaId }: ReplicaPosition) => presentIds.includes(replicaId) && !removed.includes(replicaId);
   return {
     ...fit,
     stands: fit.stands.filter(isDrawn),
@@ -51,10 +51,10 @@ export function withAnnouncedSides(input: StageInput): StageInput {
   const { initial, announced, beside } = input.reserved;
   // A healed partition does not list replicas that joined during it, so its line would wrongly isolate them.
   const isListed = (id: ReplicaId) => id <= initial || input.healed?.flat().includes(id);
-  const healed = presentReplicas(input).every(isListed) ? input.healed : undefined;
+  const healedGroups = presentReplicas(input).every(isListed) ? input.healed : undefined;
   return {
     ...input,
-    healed,
+    healed: healedGroups,
     groups: input.groups.map((group) =>
       beside !== undefined && group.includes(beside) ? [...group, ...announced] : group,
     ),

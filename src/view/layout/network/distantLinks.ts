@@ -11,34 +11,42 @@ import { type DrawnLink, linkPathLength } from "./linkPaths.ts";
 /** More latency labels than this would only repeat the same value. */
 const MAX_LABELS_PER_REPLICA = 2;
 
-/** Adds the links of distant replicas to `known`. The shortest links that have space get a label. */
+/** Adds the links of distant replicas to `knownLabels`. The shortest links that have space get a label. */
 export function withDistantLinks(
   links: readonly DrawnLink[],
   { far = [], clients }: StageInput,
-  known: DistanceLabels,
+  knownLabels: DistanceLabels,
 ): DistanceLabels {
-  if (far.length === 0) return known;
-  const distant = new Map(known.distant);
-  let { taken } = known;
-  const placeOf = (end: Address) => (isClient(end) ? clients.find(({ clientId }) => clientId === end)?.home : end);
-  const labelled: Address[] = [];
+  if (far.length === 0) return knownLabels;
+  const overridesByLink = new Map(knownLabels.distant);
+  let { taken } = knownLabels;
+  const replicaAt = (end: Address) => (isClient(end) ? clients.find(({ clientId }) => clientId === end)?.home : end);
+  const labelledAddresses: Address[] = [];
   for (const link of links.toSorted((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
-    const places = [placeOf(link.from), placeOf(link.to)];
-    const ends = places[0] === places[1] ? [] : far.filter(({ replicaId }) => places.includes(replicaId));
-    if (ends.length === 0) continue;
-    const extra = ends.reduce((sum, { distance }) => after(sum, distance), ZERO);
-    const given = distant.get(link);
-    const isWanted = ends.some(
-      ({ replicaId }) => labelled.filter((id) => id === replicaId).length < MAX_LABELS_PER_REPLICA,
+    const endReplicas = [replicaAt(link.from), replicaAt(link.to)];
+    const distantEnds =
+      endReplicas[0] === endReplicas[1] ? [] : far.filter(({ replicaId }) => endReplicas.includes(replicaId));
+    if (distantEnds.length === 0) continue;
+    const extraLatency = distantEnds.reduce((sum, { distance }) => after(sum, distance), ZERO);
+    const existingOverride = overridesByLink.get(link);
+    const needsLabel = distantEnds.some(
+      ({ replicaId }) => labelledAddresses.filter((id) => id === replicaId).length < MAX_LABELS_PER_REPLICA,
     );
     const box =
-      isWanted && given?.tellsGap !== true && !isClient(link.from) ? placeLinkLabel(link.path, taken) : undefined;
-    if (box !== undefined) labelled.push(...ends.map(({ replicaId }) => replicaId));
+      needsLabel && existingOverride?.tellsGap !== true && !isClient(link.from)
+        ? placeLinkLabel(link.path, taken)
+        : undefined;
+    if (box !== undefined) labelledAddresses.push(...distantEnds.map(({ replicaId }) => replicaId));
     taken = withBoxes(taken, [box]);
-    const tellsFar = box !== undefined || given?.tellsGap === true;
-    distant.set(link, { ...given, extra, tellsFar, ...(box && { labelAt: centreOf(box), hasRateRoom: false }) });
+    const showsLatency = box !== undefined || existingOverride?.tellsGap === true;
+    overridesByLink.set(link, {
+      ...existingOverride,
+      extra: extraLatency,
+      tellsFar: showsLatency,
+      ...(box && { labelAt: centreOf(box), hasRateRoom: false }),
+    });
   }
-  return { distant, taken };
+  return { distant: overridesByLink, taken };
 }
 
 function listBorders(box: Box): readonly Box[] {
@@ -55,26 +63,29 @@ function listBorders(box: Box): readonly Box[] {
 export function placeRegionDistances(
   links: readonly DrawnLink[],
   members: StageMembers,
-  around: Obstacles,
+  initialObstacles: Obstacles,
   regions: readonly RegionBox[],
 ): DistanceLabels {
-  const distant = new Map<DrawnLink, Partial<LinkLayout>>();
+  const overridesByLink = new Map<DrawnLink, Partial<LinkLayout>>();
   const boxes = regions.map(({ box }) => box);
-  let taken = around;
+  let obstacles = initialObstacles;
   for (const { between, roundTrip: gap } of members.gaps ?? []) {
-    const ends = between.map((at) => new Set<Address>(members.regions?.[at]?.replicas));
-    const joining = links.filter(({ from, to }) => ends.every((region) => region.has(from) || region.has(to)));
-    joining.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path));
-    for (const link of joining) distant.set(link, { gap });
-    let told: Box | undefined;
-    for (const avoided of [boxes, boxes.flatMap(listBorders), []]) {
-      for (const link of joining) {
-        if (told !== undefined) break;
-        told = placeLinkLabel(link.path, withBoxes(taken, avoided));
-        if (told) distant.set(link, { gap, tellsGap: true, labelAt: centreOf(told), hasRateRoom: false });
+    const regionMembers = between.map((regionIndex) => new Set<Address>(members.regions?.[regionIndex]?.replicas));
+    const joiningLinks = links.filter(({ from, to }) =>
+      regionMembers.every((region) => region.has(from) || region.has(to)),
+    );
+    joiningLinks.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path));
+    for (const link of joiningLinks) overridesByLink.set(link, { gap });
+    let labelBox: Box | undefined;
+    for (const avoidedBoxes of [boxes, boxes.flatMap(listBorders), []]) {
+      for (const link of joiningLinks) {
+        if (labelBox !== undefined) break;
+        labelBox = placeLinkLabel(link.path, withBoxes(obstacles, avoidedBoxes));
+        if (labelBox)
+          overridesByLink.set(link, { gap, tellsGap: true, labelAt: centreOf(labelBox), hasRateRoom: false });
       }
     }
-    taken = withBoxes(taken, [told]);
+    obstacles = withBoxes(obstacles, [labelBox]);
   }
-  return { distant, taken };
+  return { distant: overridesByLink, taken: obstacles };
 }

@@ -42,18 +42,25 @@ export function labelBox(centre: Point): Box {
   return boxCentredAt(centre, LABEL_SIZE);
 }
 
-/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `beside`. */
-export function placeLinkLabel(path: LinkPath, taken: Obstacles, beside: readonly Box[] = []): Box | undefined {
+/** Returns the free label box nearest the link, if any. At equal distance, prefers a box clear of those in `siblingLabels`. */
+export function placeLinkLabel(
+  path: LinkPath,
+  obstacles: Obstacles,
+  siblingLabels: readonly Box[] = [],
+): Box | undefined {
   const { x, y } = direction(path.a, path.b);
-  const aside = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
+  const baseOffset = (Math.abs(y) * LABEL_SIZE.width + Math.abs(x) * LABEL_SIZE.height) / 2 + 5;
   // As a last resort, put the label on the link itself.
-  for (const away of [...LABEL_OFFSETS.map((further) => aside + further), 0]) {
-    const spots = LABEL_FRACTIONS.flatMap((share) =>
-      [1, -1].map((side) => labelBox(movePoint(pointOnPath(path, share), { x: -y, y: x }, side * away))),
+  for (const offset of [...LABEL_OFFSETS.map((extraOffset) => baseOffset + extraOffset), 0]) {
+    const candidates = LABEL_FRACTIONS.flatMap((fraction) =>
+      [1, -1].map((side) => labelBox(movePoint(pointOnPath(path, fraction), { x: -y, y: x }, side * offset))),
     );
-    const apart = spots.filter((spot) => beside.every((other) => overlapArea(spot, other) === 0));
+    const clearCandidates = candidates.filter((candidate) =>
+      siblingLabels.every((otherBox) => overlapArea(candidate, otherBox) === 0),
+    );
     const box =
-      findBestFreeBox(apart, taken) ?? (apart.length < spots.length ? findBestFreeBox(spots, taken) : undefined);
+      findBestFreeBox(clearCandidates, obstacles) ??
+      (clearCandidates.length < candidates.length ? findBestFreeBox(candidates, obstacles) : undefined);
     if (box !== undefined) return box;
   }
   return undefined;
@@ -64,26 +71,27 @@ export function withLabels(links: readonly DrawnLink[], { distant, taken }: Dist
   /** Labels placed so far, by sender. A replica's links are often slow together, so their labels must not overlap. */
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
-    const beside = labels.get(link.from) ?? [];
-    const box = placeLinkLabel(link.path, taken, beside);
-    if (box !== undefined) labels.set(link.from, [...beside, box]);
-    const labelAt = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
-    const hasRateRoom = box !== undefined && countLinksUnder(boxCentredAt(labelAt, RATE_LABEL_SIZE), taken) === 0;
-    return { ...link, labelAt, hasRateRoom, ...distant.get(link) };
+    const siblingLabels = labels.get(link.from) ?? [];
+    const box = placeLinkLabel(link.path, taken, siblingLabels);
+    if (box !== undefined) labels.set(link.from, [...siblingLabels, box]);
+    const labelCentre = box === undefined ? pointOnPath(link.path, 0.5) : centreOf(box);
+    const hasRoomForRate =
+      box !== undefined && countLinksUnder(boxCentredAt(labelCentre, RATE_LABEL_SIZE), taken) === 0;
+    return { ...link, labelAt: labelCentre, hasRateRoom: hasRoomForRate, ...distant.get(link) };
   });
 }
 
 /** Fits a rate such as "120/s". */
 const RATE_LABEL_SIZE = { width: 48, height: 20 };
 
-/** Selects the links whose rate label overlaps neither a label in `told` nor the rate of an earlier link in `busy`. */
+/** Selects the links whose rate label overlaps neither a label in `labelledLinks` nor the rate of an earlier link in `busyLinks`. */
 export function selectReadableRates<Link extends LabelledLink>(
-  busy: readonly Link[],
-  told: readonly LabelledLink[],
+  busyLinks: readonly Link[],
+  labelledLinks: readonly LabelledLink[],
 ): ReadonlySet<Link> {
-  const labels = told.map(({ labelAt }) => labelBox(labelAt));
+  const labels = labelledLinks.map(({ labelAt }) => labelBox(labelAt));
   const readable = new Set<Link>();
-  for (const link of busy) {
+  for (const link of busyLinks) {
     const box = boxCentredAt(link.labelAt, RATE_LABEL_SIZE);
     if (!link.hasRateRoom || labels.some((label) => overlapArea(label, box) > 0)) continue;
     labels.push(box);

@@ -50,10 +50,10 @@ export function routeLink(
   to: Circle | Box,
   discs: readonly Circle[],
   gap: number,
-  isAllowed: (bent: LinkPath) => boolean,
+  isAllowed: (bentPath: LinkPath) => boolean,
 ): LinkPath {
   const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
-  const through = (control: Point | undefined): LinkPath => ({
+  const pathThrough = (control: Point | undefined): LinkPath => ({
     a: exitPoint(from, control ?? end, gap),
     b: exitPoint(to, control ?? start, gap),
     control,
@@ -62,18 +62,18 @@ export function routeLink(
   const clearanceOf = (path: LinkPath) =>
     Math.min(
       0,
-      ...flattenPath(path).flatMap((piece) => discs.map((disc) => distanceToSegment(disc, piece) - disc.radius)),
+      ...flattenPath(path).flatMap((segment) => discs.map((disc) => distanceToSegment(disc, segment) - disc.radius)),
     );
-  const straight = through(undefined);
-  if (clearanceOf(straight) === 0) return straight;
+  const straightPath = pathThrough(undefined);
+  if (clearanceOf(straightPath) === 0) return straightPath;
   const { x, y } = direction(start, end);
-  const inwards = crossProduct(start, end, centroid(discs)) < 0 ? -1 : 1;
-  const bends = BEND_OFFSETS.flatMap((bend) => [inwards * bend, -inwards * bend]);
-  let best = { path: straight, air: clearanceOf(straight) };
+  const inwardSign = crossProduct(start, end, centroid(discs)) < 0 ? -1 : 1;
+  const bends = BEND_OFFSETS.flatMap((bend) => [inwardSign * bend, -inwardSign * bend]);
+  let best = { path: straightPath, air: clearanceOf(straightPath) };
   for (const bend of bends) {
-    const path = through(movePoint(midpoint(start, end), { x: -y, y: x }, bend));
-    const air = clearanceOf(path);
-    if (air > best.air && isAllowed(path)) best = { path, air };
+    const path = pathThrough(movePoint(midpoint(start, end), { x: -y, y: x }, bend));
+    const clearance = clearanceOf(path);
+    if (clearance > best.air && isAllowed(path)) best = { path, air: clearance };
     if (best.air === 0) break;
   }
   return best.path;
@@ -90,16 +90,16 @@ function exitPoint(end: Circle | Box, target: Point, gap: number): Point {
     : movePoint(edgeTowards(end, target), heading, gap / 2);
 }
 
-/** The point on a link's path at `share` of its length, from 0 to 1. */
-export function pointOnPath({ a, b, control }: LinkPath, share: number): Point {
-  if (control === undefined) return interpolatePoint(a, b, share);
-  return interpolatePoint(interpolatePoint(a, control, share), interpolatePoint(control, b, share), share);
+/** The point on a link's path at `fraction` of its length, from 0 to 1. */
+export function pointOnPath({ a, b, control }: LinkPath, fraction: number): Point {
+  if (control === undefined) return interpolatePoint(a, b, fraction);
+  return interpolatePoint(interpolatePoint(a, control, fraction), interpolatePoint(control, b, fraction), fraction);
 }
 
-/** The direction in which messages travel, as a unit vector, at `share` of a link's path from 0 to 1. */
-export function headingOnPath({ a, b, control }: LinkPath, share: number): Point {
+/** The direction in which messages travel, as a unit vector, at `fraction` of a link's path from 0 to 1. */
+export function headingOnPath({ a, b, control }: LinkPath, fraction: number): Point {
   if (control === undefined) return direction(a, b);
-  return direction(interpolatePoint(a, control, share), interpolatePoint(control, b, share));
+  return direction(interpolatePoint(a, control, fraction), interpolatePoint(control, b, fraction));
 }
 
 /** The length of a link's path in CSS pixels. */
@@ -117,13 +117,13 @@ export function reversePath({ a, b, control, wallAt }: LinkPath): LinkPath {
 }
 
 /** Sets `wallAt` to the first point where a partition line crosses the path. */
-export function withPartitionCrossing(path: LinkPath, walls: readonly Segment[]): LinkPath {
-  if (walls.length === 0) return path;
-  const pieces = flattenPath(path);
-  for (const [at, piece] of pieces.entries()) {
-    for (const wall of walls) {
-      const share = intersectionFraction(piece, wall);
-      if (share !== undefined) return { ...path, wallAt: (at + share) / pieces.length };
+export function withPartitionCrossing(path: LinkPath, partitionLines: readonly Segment[]): LinkPath {
+  if (partitionLines.length === 0) return path;
+  const segments = flattenPath(path);
+  for (const [index, segment] of segments.entries()) {
+    for (const line of partitionLines) {
+      const fraction = intersectionFraction(segment, line);
+      if (fraction !== undefined) return { ...path, wallAt: (index + fraction) / segments.length };
     }
   }
   return path;
@@ -132,8 +132,8 @@ export function withPartitionCrossing(path: LinkPath, walls: readonly Segment[])
 /** The path of a link as straight lines: one, or several that approximate a curve. */
 export function flattenPath(path: LinkPath): readonly Segment[] {
   if (path.control === undefined) return [{ a: path.a, b: path.b }];
-  return Array.from({ length: CURVE_SEGMENTS }, (_, at) => ({
-    a: pointOnPath(path, at / CURVE_SEGMENTS),
-    b: pointOnPath(path, (at + 1) / CURVE_SEGMENTS),
+  return Array.from({ length: CURVE_SEGMENTS }, (_, index) => ({
+    a: pointOnPath(path, index / CURVE_SEGMENTS),
+    b: pointOnPath(path, (index + 1) / CURVE_SEGMENTS),
   }));
 }

@@ -28,24 +28,24 @@ export interface LinkState {
 type LinkStyle = "healthy" | "slow" | "lossy" | "cutForth" | "cutBack" | "cutBoth" | "walled";
 
 /**
- * `gap` is the normal round trip between the endpoints' regions, which does not count as slow. `extra` is the latency
+ * `gap` is the normal round trip between the endpoints' regions, which does not count as slow. `extraLatency` is the latency
  * added by a distant endpoint.
  */
 export function linkState(
   frame: Pick<Frame, "config" | "groups">,
-  isCut: (from: Address, to: Address) => boolean,
+  isDisconnected: (from: Address, to: Address) => boolean,
   from: Address,
   to: Address,
   gap?: Micros,
-  extra?: Micros,
+  extraLatency?: Micros,
 ): LinkState {
-  const walled =
+  const isPartitioned =
     frame.groups.length > 0 && partitionGroupIndex(frame.groups, from) !== partitionGroupIndex(frame.groups, to);
   const state = (a: Address, b: Address): DirectionState => ({
-    cut: !walled && isCut(a, b),
-    ...deviationFromDefault(frame.config.network, a, b, gap, extra),
+    cut: !isPartitioned && isDisconnected(a, b),
+    ...deviationFromDefault(frame.config.network, a, b, gap, extraLatency),
   });
-  return { forth: state(from, to), back: state(to, from), walled };
+  return { forth: state(from, to), back: state(to, from), walled: isPartitioned };
 }
 
 /** The mean latency of a link. If the mean is infinite, it is a latency that 999 of 1,000 messages do not exceed. */
@@ -59,14 +59,14 @@ function deviationFromDefault(
   from: Address,
   to: Address,
   gap?: Micros,
-  extra = ZERO,
+  extraLatency = ZERO,
 ): Omit<DirectionState, "cut"> {
-  const own = linkQualityOverride(network, from, to);
-  const usual = gap === undefined ? defaultLatency(network.quality) : micros(gap / 2);
-  if (own === undefined && extra === 0) return { slowness: 1, latency: usual, loss: 0 };
-  const { loss } = own ?? network.quality;
-  const latency = after(own === undefined ? usual : defaultLatency(own), extra);
-  const slowness = usual > 0 ? latency / usual : 1;
+  const override = linkQualityOverride(network, from, to);
+  const usualLatency = gap === undefined ? defaultLatency(network.quality) : micros(gap / 2);
+  if (override === undefined && extraLatency === 0) return { slowness: 1, latency: usualLatency, loss: 0 };
+  const { loss } = override ?? network.quality;
+  const latency = after(override === undefined ? usualLatency : defaultLatency(override), extraLatency);
+  const slowness = usualLatency > 0 ? latency / usualLatency : 1;
   return { slowness, latency, loss: loss > network.quality.loss ? loss : 0 };
 }
 
@@ -110,8 +110,8 @@ interface LinkWithState {
  */
 export function createSolidLinkTest(links: readonly LinkWithState[]): (link: LinkWithState) => boolean {
   if (links.every(({ tellsFar }) => tellsFar === undefined)) return () => false;
-  const least = Math.min(...links.flatMap(({ from, state }) => (isClient(from) ? [] : maxLatency(state))));
-  return ({ from, state, tellsFar }) => tellsFar !== undefined || (!isClient(from) && maxLatency(state) === least);
+  const minLatency = Math.min(...links.flatMap(({ from, state }) => (isClient(from) ? [] : maxLatency(state))));
+  return ({ from, state, tellsFar }) => tellsFar !== undefined || (!isClient(from) && maxLatency(state) === minLatency);
 }
 
 function maxLatency({ forth, back }: LinkState): Micros {
@@ -126,20 +126,20 @@ function formatMaxLatency(state: LinkState): string {
 /** The label of a link: its latency ("62 ms"), its losses ("20%"), both, or nothing. */
 export function linkLabel(state: LinkState): string {
   const slow = isSlow(state) ? formatMaxLatency(state) : "";
-  const loss = worstLoss(state) > 0 ? `${round1(worstLoss(state) * 100)}%` : "";
-  return [slow, loss].filter((part) => part !== "").join(", ");
+  const lossText = worstLoss(state) > 0 ? `${round1(worstLoss(state) * 100)}%` : "";
+  return [slow, lossText].filter((part) => part !== "").join(", ");
 }
 
-/** The state of a link in words, for screen readers. `forth` and `back` name the senders of the two directions. */
-export function describeLinkState(state: LinkState, forth: string, back: string): string {
-  const words: string[] = [];
-  if (state.walled) words.push("blocked by the partition");
-  else if (state.forth.cut && state.back.cut) words.push("disconnected");
-  else if (state.forth.cut) words.push(`blocked from ${forth}`);
-  else if (state.back.cut) words.push(`blocked from ${back}`);
-  if (isSlow(state)) words.push(`slow, ${formatMaxLatency(state)} one way`);
-  if (worstLoss(state) > 0) words.push(`${round1(worstLoss(state) * 100)}% packet loss`);
-  return words.length === 0 ? "healthy" : words.join(", ");
+/** The state of a link in words, for screen readers. `forwardLabel` and `backwardLabel` name the senders of the two directions. */
+export function describeLinkState(state: LinkState, forwardLabel: string, backwardLabel: string): string {
+  const phrases: string[] = [];
+  if (state.walled) phrases.push("blocked by the partition");
+  else if (state.forth.cut && state.back.cut) phrases.push("disconnected");
+  else if (state.forth.cut) phrases.push(`blocked from ${forwardLabel}`);
+  else if (state.back.cut) phrases.push(`blocked from ${backwardLabel}`);
+  if (isSlow(state)) phrases.push(`slow, ${formatMaxLatency(state)} one way`);
+  if (worstLoss(state) > 0) phrases.push(`${round1(worstLoss(state) * 100)}% packet loss`);
+  return phrases.length === 0 ? "healthy" : phrases.join(", ");
 }
 
 /** The SVG dash pattern of a link: dots are further apart on slower ones, and gaps are longer with more losses. */

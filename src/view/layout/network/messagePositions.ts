@@ -20,34 +20,36 @@ export interface MessagePosition extends Point {
 }
 
 /** How far a message has travelled at virtual time `now`, from 0 to 1. A lost message stops where it was dropped. */
-export function travelProgress(flight: MessageFrame, now: number): number {
-  const until = flight.lostAt === undefined ? now : Math.min(now, flight.lostAt);
-  const duration = flight.deliverAt - flight.sentAt;
-  return duration <= 0 ? 1 : Math.max(0, Math.min(1, (until - flight.sentAt) / duration));
+export function travelProgress(message: MessageFrame, now: number): number {
+  const endAt = message.lostAt === undefined ? now : Math.min(now, message.lostAt);
+  const duration = message.deliverAt - message.sentAt;
+  return duration <= 0 ? 1 : Math.max(0, Math.min(1, (endAt - message.sentAt) / duration));
 }
 
 /** Maps travel progress to a fraction of the path, so that a message dropped halfway ends at the partition line. */
-function pathFraction(share: number, wallAt: number | undefined): number {
-  if (wallAt === undefined) return share;
-  return share < 0.5 ? share * 2 * wallAt : wallAt + (share - 0.5) * 2 * (1 - wallAt);
+function pathFraction(fraction: number, partitionFraction: number | undefined): number {
+  if (partitionFraction === undefined) return fraction;
+  return fraction < 0.5
+    ? fraction * 2 * partitionFraction
+    : partitionFraction + (fraction - 0.5) * 2 * (1 - partitionFraction);
 }
 
 /** Returns a message's position and heading at virtual time `now`, offset to its own side of the link. */
-export function locateMessage(path: LinkPath, flight: MessageFrame, now: number): MessagePosition {
-  const share = pathFraction(travelProgress(flight, now), path.wallAt);
-  const point = pointOnPath(path, share);
-  const heading = headingOnPath(path, share);
+export function locateMessage(path: LinkPath, message: MessageFrame, now: number): MessagePosition {
+  const fraction = pathFraction(travelProgress(message, now), path.wallAt);
+  const point = pointOnPath(path, fraction);
+  const heading = headingOnPath(path, fraction);
   return {
     x: point.x - heading.y * LANE_OFFSET,
     y: point.y + heading.x * LANE_OFFSET,
     heading,
-    room: linkPathLength(path) * share,
+    room: linkPathLength(path) * fraction,
   };
 }
 
 /** True while a message is on its way at `now`, in virtual microseconds, neither delivered nor lost. */
-export function isInFlight(flight: MessageFrame, now: number): boolean {
-  return flight.sentAt <= now && now < (flight.lostAt ?? flight.deliverAt);
+export function isInFlight(message: MessageFrame, now: number): boolean {
+  return message.sentAt <= now && now < (message.lostAt ?? message.deliverAt);
 }
 
 /**
@@ -61,11 +63,11 @@ export function burstProgress(lostAt: number, now: number, playbackRate: number)
 /** Estimated arrivals per virtual second: a message on its way that takes t seconds counts as 1/t (Little's law). */
 export function arrivalsPerSecond(flights: readonly MessageFrame[]): number {
   let sum = 0;
-  for (const flight of flights) sum += 1e6 / Math.max(1, flight.deliverAt - flight.sentAt);
+  for (const message of flights) sum += 1e6 / Math.max(1, message.deliverAt - message.sentAt);
   return sum;
 }
 
 /** Uses hysteresis, so that messages do not flicker on and off near the threshold. */
-export function isTooFastToFollow(perRealSecond: number, wasTooQuick: boolean): boolean {
-  return perRealSecond > (wasTooQuick ? TOO_MANY_PER_SECOND * 0.8 : TOO_MANY_PER_SECOND * 1.2);
+export function isTooFastToFollow(perRealSecond: number, wasTooFast: boolean): boolean {
+  return perRealSecond > (wasTooFast ? TOO_MANY_PER_SECOND * 0.8 : TOO_MANY_PER_SECOND * 1.2);
 }

@@ -24,11 +24,11 @@ interface QuorumArc {
 /** No arc is drawn if the required replicas are closer to the leader than this. */
 const MIN_DISTANCE = 20;
 /** Length of the arc, and the largest part of a circle that it may cover. */
-const LENGTH = 230;
-const WIDEST = Math.PI / 2;
+const ARC_LENGTH_PX = 230;
+const MAX_ARC_ANGLE = Math.PI / 2;
 /** Where the whole arc has no room, these shorter ones are tried in turn. */
-const LENGTH_SHARES = [1, 1 / 2, 1 / 4];
-const STEPS = 24;
+const LENGTH_FRACTIONS = [1, 1 / 2, 1 / 4];
+const ARC_SEGMENTS = 24;
 /** An arc that passes no replica within this distance would not show what it measures. */
 const MAX_GAP = 60;
 
@@ -39,79 +39,95 @@ const TOUCH_TOLERANCE = 14;
 
 function touchesReplica({ replicas, sizes }: StageLayout, centre: Point, radius: number): boolean {
   const edge = sizes.reach + sizes.linkGap;
-  return replicas.some((place) => Math.abs(distance(centre, place) - edge - radius) <= TOUCH_TOLERANCE);
+  return replicas.some((replica) => Math.abs(distance(centre, replica) - edge - radius) <= TOUCH_TOLERANCE);
 }
 
 /**
  * The arc that shows how long writes of `leader` wait; undefined without a map, or if it would touch no replica, cross
- * a label or leave the stage. With a controller, writes wait for all of `awaited` instead of the nearest replicas.
+ * a label or leave the stage. With a controller, writes wait for all of `awaitedReplicas` instead of the nearest replicas.
  */
 export function layoutQuorumArc(
   layout: StageLayout,
   config: RunConfig,
   leader: ReplicaId,
   labelWidth: number,
-  awaited?: readonly ReplicaId[],
+  awaitedReplicas?: readonly ReplicaId[],
 ): QuorumArc | undefined {
   const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
-  const copies = awaited?.length ?? replicasToAcknowledge(config.cluster);
+  const quorumSize = awaitedReplicas?.length ?? replicasToAcknowledge(config.cluster);
   const voters = layout.replicas.flatMap(({ replicaId, own }) => (own === undefined ? [replicaId] : []));
-  const waits = replicationDelays(config, leader, awaited ?? voters)[copies - 1];
-  if (scale === undefined || centre === undefined || waits === undefined || waits * scale < MIN_DISTANCE)
+  const quorumDelay = replicationDelays(config, leader, awaitedReplicas ?? voters)[quorumSize - 1];
+  if (scale === undefined || centre === undefined || quorumDelay === undefined || quorumDelay * scale < MIN_DISTANCE)
     return undefined;
-  const radius = sizes.reach + sizes.linkGap + waits * scale;
+  const radius = sizes.reach + sizes.linkGap + quorumDelay * scale;
   if (!touchesReplica(layout, centre, radius)) return undefined;
-  const at = (angle: number): Point => ({
+  const pointAtAngle = (angle: number): Point => ({
     x: centre.x + radius * Math.cos(angle),
     y: centre.y + radius * Math.sin(angle),
   });
   const starts = Array.from({ length: 72 }, (_, step) => (step * Math.PI) / 36);
-  for (const share of LENGTH_SHARES) {
-    const span = share * Math.min(WIDEST, LENGTH / radius);
+  for (const fraction of LENGTH_FRACTIONS) {
+    const span = fraction * Math.min(MAX_ARC_ANGLE, ARC_LENGTH_PX / radius);
     const arcs = starts.flatMap((start) =>
       [start, start + span].map((end): QuorumArc & { readonly cost: number } => {
-        const label = labelCentre(at(end), labelWidth, end === start ? at(start - 0.1) : at(end + 0.1));
-        const points = Array.from({ length: STEPS + 1 }, (_, part) => at(start + (span * part) / STEPS));
-        const arc = { copies, waits, radius, from: at(start), to: at(start + span), label };
-        return { ...arc, cost: costOf(layout, points, label, labelWidth) };
+        const label = labelCentre(
+          pointAtAngle(end),
+          labelWidth,
+          end === start ? pointAtAngle(start - 0.1) : pointAtAngle(end + 0.1),
+        );
+        const points = Array.from({ length: ARC_SEGMENTS + 1 }, (_, step) =>
+          pointAtAngle(start + (span * step) / ARC_SEGMENTS),
+        );
+        const arc = {
+          copies: quorumSize,
+          waits: quorumDelay,
+          radius,
+          from: pointAtAngle(start),
+          to: pointAtAngle(start + span),
+          label,
+        };
+        return { ...arc, cost: placementCost(layout, points, label, labelWidth) };
       }),
     );
-    const { cost, ...best } = arcs.reduce((least, next) => (next.cost < least.cost ? next : least));
-    if (cost < COST.hidden) return best;
+    const { cost, ...bestArc } = arcs.reduce((cheapest, next) => (next.cost < cheapest.cost ? next : cheapest));
+    if (cost < COST_WEIGHTS.hidden) return bestArc;
   }
   return undefined;
 }
 
-const COST = { hidden: 4e3, covered: 300, link: 120, far: 0.4 };
+const COST_WEIGHTS = { hidden: 4e3, covered: 300, link: 120, far: 0.4 };
 
 /** Centre of a text that begins at the end of the arc and continues in its direction. */
-function labelCentre(end: Point, width: number, onwards: Point): Point {
-  const [right, down] = [onwards.x - end.x, onwards.y - end.y];
-  const far = Math.hypot(right, down) || 1;
-  return { x: end.x + (right / far) * (width / 2 + 8), y: end.y + (down / far) * 18 };
+function labelCentre(end: Point, width: number, nextPoint: Point): Point {
+  const [right, dy] = [nextPoint.x - end.x, nextPoint.y - end.y];
+  const length = Math.hypot(right, dy) || 1;
+  return { x: end.x + (right / length) * (width / 2 + 8), y: end.y + (dy / length) * 18 };
 }
 
-function costOf(
+function placementCost(
   { taken, replicas, regions, sizes }: StageLayout,
   points: readonly Point[],
   label: Point,
   width: number,
 ): number {
   const box = boxCentredAt(label, { width, height: 22 });
-  if (!isBoxFree(box, taken)) return COST.hidden;
+  if (!isBoxFree(box, taken)) return COST_WEIGHTS.hidden;
   const obstacles = { ...taken, walls: [], discs: [] };
-  if (points.some((point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), obstacles))) return COST.hidden;
+  if (points.some((point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), obstacles)))
+    return COST_WEIGHTS.hidden;
   const measureGap = (point: Point): number => Math.min(...replicas.map((replica) => distance(replica, point)));
-  if (points.every((point) => measureGap(point) > sizes.reach + MAX_GAP)) return COST.hidden;
-  const covered = points.filter(
+  if (points.every((point) => measureGap(point) > sizes.reach + MAX_GAP)) return COST_WEIGHTS.hidden;
+  const coveredPoints = points.filter(
     (point) => !isBoxFree(boxCentredAt(point, { width: 4, height: 4 }), { ...taken, walls: [] }),
   );
   // Prefer an arc close to a replica.
-  const middle = points[STEPS / 2] ?? label;
+  const middle = points[ARC_SEGMENTS / 2] ?? label;
   const nearest = measureGap(middle);
   const borders = regions.filter((region) => overlapArea(region.box, box) > 0 && !encloses(region.box, box));
   return (
-    (covered.length + borders.length) * COST.covered + countLinksUnder(box, taken) * COST.link + nearest * COST.far
+    (coveredPoints.length + borders.length) * COST_WEIGHTS.covered +
+    countLinksUnder(box, taken) * COST_WEIGHTS.link +
+    nearest * COST_WEIGHTS.far
   );
 }

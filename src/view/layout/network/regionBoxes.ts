@@ -7,13 +7,13 @@ import { clientBoxes, type ReplicaPosition, replicaDisc, type StageArrangement }
 import type { StageSize } from "../stage/stageSizes.ts";
 
 /** A title is a touch target. A name that needs more than `maxWidth` is truncated. */
-const TITLE = { height: 24, letterWidth: 7.5, padding: 26, maxWidth: 190 };
+const TITLE_METRICS = { height: 24, letterWidth: 7.5, padding: 26, maxWidth: 190 };
 /** The least distance from a box to its content, and to anything outside it. */
-const MARGIN = 3;
+const BOX_MARGIN_PX = 3;
 /** Wider paddings, for where there is space. */
 const EXTRA_PADDINGS = [10, 6, 3];
 /** The spacing of the places that a title tries when none along its box is free. */
-const SPARE_STEP = 4;
+const FALLBACK_SPACING_PX = 4;
 /** If its full width fits nowhere, a title is truncated to one of these widths. */
 const TRUNCATED_WIDTHS = [64, 44];
 
@@ -23,58 +23,69 @@ function enclose(boxes: readonly Box[]): Box {
 
 /** The bounds of everything that belongs to the replicas of each region, and then to each replica without a region. */
 function measureContents(regions: readonly Region[], { stands, cards, shops, sizes }: StageArrangement): Box[] {
-  const strays = stands.filter(({ replicaId }) => !regions.some(({ replicas }) => replicas.includes(replicaId)));
-  const measure = (own: readonly ReplicaPosition[]): Box =>
+  const withoutRegion = stands.filter(({ replicaId }) => !regions.some(({ replicas }) => replicas.includes(replicaId)));
+  const measure = (positions: readonly ReplicaPosition[]): Box =>
     enclose([
-      ...own.map(({ x, y }) => inflateBox({ x, y, width: 0, height: 0 }, sizes.reach)),
-      ...cards.filter(({ owner }) => own.includes(owner)),
-      ...shops.filter(({ owner }) => own.includes(owner)).flatMap(clientBoxes),
+      ...positions.map(({ x, y }) => inflateBox({ x, y, width: 0, height: 0 }, sizes.reach)),
+      ...cards.filter(({ owner }) => positions.includes(owner)),
+      ...shops.filter(({ owner }) => positions.includes(owner)).flatMap(clientBoxes),
     ]);
   return [
     ...regions.map(({ replicas }) => measure(stands.filter(({ replicaId }) => replicas.includes(replicaId)))),
-    ...strays.map((stand) => measure([stand])),
+    ...withoutRegion.map((position) => measure([position])),
   ];
 }
 
 /** Places for a title along the top and the bottom of `box`, best first. Each of `rises` moves it further outwards. */
-function listTitlePlaces(name: string, box: Box, rises: readonly number[]): readonly Box[] {
-  const { height } = TITLE;
-  const width = Math.min(TITLE.maxWidth, TITLE.padding + TITLE.letterWidth * name.length);
+function listTitleCandidates(name: string, box: Box, rises: readonly number[]): readonly Box[] {
+  const { height } = TITLE_METRICS;
+  const width = Math.min(TITLE_METRICS.maxWidth, TITLE_METRICS.padding + TITLE_METRICS.letterWidth * name.length);
   const levels = [...rises.map((rise) => box.y - rise), ...rises.map((rise) => box.y + box.height - height + rise)];
   return levels.flatMap((y) =>
-    [0, 1, 0.5, 0.25, 0.75].map((share) => ({ x: box.x + share * (box.width - width), y, width, height })),
+    [0, 1, 0.5, 0.25, 0.75].map((fraction) => ({ x: box.x + fraction * (box.width - width), y, width, height })),
   );
 }
 
 /** Leaves out a region for whose box and title there is no space, unless boxes `mayOverlap`. */
-function frameRegions(size: StageSize, regions: readonly Region[], fit: StageFit, mayOverlap: boolean): RegionBox[] {
+function computeRegionBoxes(
+  size: StageSize,
+  regions: readonly Region[],
+  fit: StageFit,
+  mayOverlap: boolean,
+): RegionBox[] {
   const controller = fit.controller ? [fit.controller] : [];
   const contents = measureContents(regions, mayOverlap ? { ...fit, cards: [], shops: [] } : fit);
-  const areas = [...contents.map((box) => inflateBox(box, MARGIN)), ...controller];
-  const isClear = (box: Box, own: number): boolean =>
-    encloses({ x: 0, y: 0, ...size }, box) && areas.every((area, at) => at === own || gapBetween(area, box) >= MARGIN);
-  let taken: Obstacles = {
+  const areas = [...contents.map((box) => inflateBox(box, BOX_MARGIN_PX)), ...controller];
+  const isClear = (box: Box, ownIndex: number): boolean =>
+    encloses({ x: 0, y: 0, ...size }, box) &&
+    areas.every((area, index) => index === ownIndex || gapBetween(area, box) >= BOX_MARGIN_PX);
+  let obstacles: Obstacles = {
     size,
-    discs: fit.stands.map((stand) => replicaDisc(stand, fit.sizes)),
-    boxes: [...fit.cards, ...fit.shops.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * MARGIN)), ...controller],
+    discs: fit.stands.map((position) => replicaDisc(position, fit.sizes)),
+    boxes: [
+      ...fit.cards,
+      ...fit.shops.flatMap(clientBoxes).map((box) => inflateBox(box, 2 * BOX_MARGIN_PX)),
+      ...controller,
+    ],
     walls: [],
     links: fit.links,
   };
-  const titled = regions.flatMap((region, at) => {
-    const content = contents[at];
+  const titledRegions = regions.flatMap((region, index) => {
+    const content = contents[index];
     if (content === undefined) return [];
-    const frame = (title: Box): Box => inflateBox(enclose([content, title]), MARGIN);
-    const places = listTitlePlaces(region.name, content, [0, 14, 27, 33]).filter(
-      (title) => mayOverlap || isClear(frame(title), at),
+    const frame = (title: Box): Box => inflateBox(enclose([content, title]), BOX_MARGIN_PX);
+    const candidates = listTitleCandidates(region.name, content, [0, 14, 27, 33]).filter(
+      (title) => mayOverlap || isClear(frame(title), index),
     );
-    const label = findBestFreeBox(places, taken) ?? (mayOverlap ? places[0] : undefined);
+    const label = findBestFreeBox(candidates, obstacles) ?? (mayOverlap ? candidates[0] : undefined);
     if (label === undefined) return [];
-    areas[at] = frame(label);
-    taken = withBoxes(taken, [label]);
+    areas[index] = frame(label);
+    obstacles = withBoxes(obstacles, [label]);
     return { ...region, label, box: frame(label) };
   });
-  return titled.map((region, at) => {
-    const padding = EXTRA_PADDINGS.find((extra) => isClear(inflateBox(region.box, 2 * extra), at)) ?? 0;
+  return titledRegions.map((region, index) => {
+    const padding =
+      EXTRA_PADDINGS.find((extraPadding) => isClear(inflateBox(region.box, 2 * extraPadding), index)) ?? 0;
     return { ...region, box: inflateBox(region.box, padding) };
   });
 }
@@ -84,13 +95,15 @@ export function createRegionFramer(size: StageSize, regions: readonly Region[]):
   return {
     allows: ({ replicaId }, box, arrangement) => {
       const contents = measureContents(regions, arrangement);
-      const own = contents[regions.findIndex(({ replicas }) => replicas.includes(replicaId))];
-      const grown = own ? enclose([own, box]) : box;
-      const others = own ? contents : contents.slice(0, regions.length);
-      return others.every((other) => other === own || gapBetween(other, grown) >= 3 * MARGIN);
+      const ownContent = contents[regions.findIndex(({ replicas }) => replicas.includes(replicaId))];
+      const grownContent = ownContent ? enclose([ownContent, box]) : box;
+      const otherContents = ownContent ? contents : contents.slice(0, regions.length);
+      return otherContents.every(
+        (otherBox) => otherBox === ownContent || gapBetween(otherBox, grownContent) >= 3 * BOX_MARGIN_PX,
+      );
     },
     finish: (fit) => {
-      const regionBoxes = frameRegions(size, regions, fit, false);
+      const regionBoxes = computeRegionBoxes(size, regions, fit, false);
       if (regionBoxes.length < regions.length) return undefined;
       // Non-voters and the clients that a partition moves are placed later, and only avoid the titles.
       return { ...fit, regionBoxes, allows: (_, box) => regionBoxes.every(({ label }) => gapBetween(label, box) > 0) };
@@ -99,42 +112,51 @@ export function createRegionFramer(size: StageSize, regions: readonly Region[]):
 }
 
 /** Every place in or beside `box` that a title could move to, nearest first. */
-function listSparePlaces(title: Box, box: Box): readonly Box[] {
-  const area = inflateBox(box, 2 * TITLE.height);
-  const listOffsets = (room: number): readonly number[] =>
-    Array.from({ length: Math.max(0, Math.floor(room / SPARE_STEP)) + 1 }, (_, at) => at * SPARE_STEP);
+function listFallbackTitleBoxes(title: Box, box: Box): readonly Box[] {
+  const area = inflateBox(box, 2 * TITLE_METRICS.height);
+  const listOffsets = (spareSpace: number): readonly number[] =>
+    Array.from(
+      { length: Math.max(0, Math.floor(spareSpace / FALLBACK_SPACING_PX)) + 1 },
+      (_, index) => index * FALLBACK_SPACING_PX,
+    );
   return listOffsets(area.height - title.height)
-    .flatMap((down) =>
-      listOffsets(area.width - title.width).map((across) => ({ ...title, x: area.x + across, y: area.y + down })),
+    .flatMap((offsetY) =>
+      listOffsets(area.width - title.width).map((offsetX) => ({ ...title, x: area.x + offsetX, y: area.y + offsetY })),
     )
     .sort((a, b) => distance(a, title) - distance(b, title));
 }
 
 /** A free place that is not in another region's box, unless the two boxes overlap anyway. */
-function findSparePlace({ label, box }: RegionBox, others: readonly RegionBox[], taken: Obstacles): Box | undefined {
-  const apart = others.flatMap((other) => (overlapArea(other.box, box) === 0 ? other.box : []));
-  const obstacles = withBoxes(taken, apart);
-  for (const width of [label.width, ...TRUNCATED_WIDTHS.filter((one) => one < label.width)]) {
-    const place = listSparePlaces({ ...label, width }, box).find((one) => isBoxFree(one, obstacles));
-    if (place !== undefined) return place;
+function findFallbackTitleBox(
+  { label, box }: RegionBox,
+  otherRegions: readonly RegionBox[],
+  baseObstacles: Obstacles,
+): Box | undefined {
+  const separateBoxes = otherRegions.flatMap((otherBox) => (overlapArea(otherBox.box, box) === 0 ? otherBox.box : []));
+  const obstacles = withBoxes(baseObstacles, separateBoxes);
+  for (const width of [label.width, ...TRUNCATED_WIDTHS.filter((option) => option < label.width)]) {
+    const freeBox = listFallbackTitleBoxes({ ...label, width }, box).find((option) => isBoxFree(option, obstacles));
+    if (freeBox !== undefined) return freeBox;
   }
   return undefined;
 }
 
 /** The final boxes. A title moves if a partition line or a non-voter has taken its place, along its box if it can. */
-export function placeRegions(regions: readonly Region[], fit: StageFit, taken: Obstacles): readonly RegionBox[] {
-  const placed = [...(fit.regionBoxes ?? frameRegions(taken.size, regions, fit, true))];
-  for (const [at, region] of placed.entries()) {
-    if (isBoxFree(region.label, taken)) continue;
-    const others = placed.filter((other) => other !== region);
-    const titled = withBoxes(
-      taken,
-      others.map(({ label }) => label),
+export function placeRegions(regions: readonly Region[], fit: StageFit, obstacles: Obstacles): readonly RegionBox[] {
+  const regionBoxes = [...(fit.regionBoxes ?? computeRegionBoxes(obstacles.size, regions, fit, true))];
+  for (const [index, region] of regionBoxes.entries()) {
+    if (isBoxFree(region.label, obstacles)) continue;
+    const otherRegions = regionBoxes.filter((otherBox) => otherBox !== region);
+    const obstaclesWithTitles = withBoxes(
+      obstacles,
+      otherRegions.map(({ label }) => label),
     );
     const label =
-      findBestFreeBox(listTitlePlaces(region.name, inflateBox(region.box, -MARGIN), [0]), titled) ??
-      findSparePlace(region, others, titled);
-    if (label !== undefined) placed[at] = { ...region, label, box: enclose([region.box, label]) };
+      findBestFreeBox(
+        listTitleCandidates(region.name, inflateBox(region.box, -BOX_MARGIN_PX), [0]),
+        obstaclesWithTitles,
+      ) ?? findFallbackTitleBox(region, otherRegions, obstaclesWithTitles);
+    if (label !== undefined) regionBoxes[index] = { ...region, label, box: enclose([region.box, label]) };
   }
-  return placed;
+  return regionBoxes;
 }

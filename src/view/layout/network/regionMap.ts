@@ -22,11 +22,11 @@ const MIN_LATENCY_RATIO = 2;
 /** The round trips between all pairs of regions; empty when they are hardly longer than those within a region. */
 export function distantRegionGaps(network: NetworkConfig, regions: readonly Region[]): readonly RegionRoundTrip[] {
   if (regions.length < 2) return [];
-  const within = regions.flatMap(({ replicas }) =>
-    replicas.flatMap((from, at) => replicas.slice(at + 1).map((to) => roundTrip(network, from, to))),
+  const innerRoundTrips = regions.flatMap(({ replicas }) =>
+    replicas.flatMap((from, index) => replicas.slice(index + 1).map((to) => roundTrip(network, from, to))),
   );
   const gaps = regionRoundTrips(network, regions);
-  return gaps.every((gap) => gap.roundTrip > MIN_LATENCY_RATIO * Math.max(0, ...within)) ? gaps : [];
+  return gaps.every((gap) => gap.roundTrip > MIN_LATENCY_RATIO * Math.max(0, ...innerRoundTrips)) ? gaps : [];
 }
 
 /** Factor between the scales that are tried, from the largest one down. */
@@ -61,64 +61,68 @@ export function layoutRegionMaps(
   if (regions.length > 3) return [];
   const trips = gaps.map((gap) => gap.roundTrip);
   const ids = regions.flatMap(({ replicas }) => replicas);
-  const least = Math.max(shortestLine(sizes) / Math.min(...trips), longestLine(sizes) / Math.max(...trips));
-  const most = (Math.hypot(stage.width, stage.height) - 4 * sizes.reach) / Math.max(...trips);
+  const minScale = Math.max(shortestLine(sizes) / Math.min(...trips), longestLine(sizes) / Math.max(...trips));
+  const maxScale = (Math.hypot(stage.width, stage.height) - 4 * sizes.reach) / Math.max(...trips);
   const maps: { readonly places: readonly Point[]; readonly bounds: Box; readonly mapScale: number }[] = [];
-  for (let mapScale = most; mapScale >= least; mapScale *= SCALE_STEP) {
-    const shape = shapeFor(sizes, regions, gaps, mapScale);
-    const turns = shape === undefined ? [] : candidateRotations(shape, stage.height > stage.width);
-    maps.push(...turns.map((places) => ({ places, bounds: boundsOf(places), mapScale })));
+  for (let mapScale = maxScale; mapScale >= minScale; mapScale *= SCALE_STEP) {
+    const shape = layOutRegionsAtScale(sizes, regions, gaps, mapScale);
+    const rotatedShapes = shape === undefined ? [] : candidateRotations(shape, stage.height > stage.width);
+    maps.push(...rotatedShapes.map((points) => ({ places: points, bounds: boundsOf(points), mapScale })));
   }
-  const offered = new Set<unknown>();
+  const offeredMaps = new Set<unknown>();
   return fields.flatMap((field) => {
-    const fitting = maps.filter(({ bounds }) => bounds.width <= field.width && bounds.height <= field.height);
-    const fresh = fitting.slice(0, CANDIDATES_PER_FIELD).filter((map) => !offered.has(map) && offered.add(map));
-    return fresh.map(({ places, bounds, mapScale }) => {
+    const fittingMaps = maps.filter(({ bounds }) => bounds.width <= field.width && bounds.height <= field.height);
+    const newMaps = fittingMaps
+      .slice(0, CANDIDATES_PER_FIELD)
+      .filter((map) => !offeredMaps.has(map) && offeredMaps.add(map));
+    return newMaps.map(({ places, bounds, mapScale }) => {
       const [from, to] = [centreOf(bounds), centreOf(field)];
-      const stands = ids.map((replicaId, at): ReplicaPosition => {
-        const { x, y } = present(places[at], "a place on the map");
+      const positions = ids.map((replicaId, index): ReplicaPosition => {
+        const { x, y } = present(places[index], "a place on the map");
         return { replicaId, x: x + to.x - from.x, y: y + to.y - from.y };
       });
-      return { stands: stands.sort((a, b) => a.replicaId - b.replicaId), mapScale };
+      return { stands: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale };
     });
   });
 }
 
 /** The replicas' positions, region by region; undefined if regions would be too close, or distances impossible. */
-function shapeFor(
+function layOutRegionsAtScale(
   sizes: StageSizes,
   regions: readonly Region[],
   gaps: readonly RegionRoundTrip[],
   scale: number,
 ): readonly Point[] | undefined {
   const edges = 2 * (sizes.reach + sizes.linkGap);
-  const wanted = gaps.map((gap) => gap.roundTrip * scale + edges);
-  let sides = wanted;
+  const wantedLengths = gaps.map((gap) => gap.roundTrip * scale + edges);
+  let sides = wantedLengths;
   let shape: readonly (readonly Point[])[] | undefined;
   for (let round = 0; round < MAX_ITERATIONS; round += 1) {
     const centres = triangulate(sides);
     if (centres === undefined) return undefined;
-    const rows = regions.map(({ replicas }, at) => rowOf(sizes, replicas.length, centres, at));
+    const rows = regions.map(({ replicas }, index) => layOutRegionRow(sizes, replicas.length, centres, index));
     shape = rows;
-    const drawn = gaps.map(({ between: [one, other] }) => meanDistance(rows[one] ?? [], rows[other] ?? []));
-    const lacking = wanted.map((side, at) => side - (drawn[at] ?? 0));
-    if (lacking.every((length) => Math.abs(length) < DISTANCE_TOLERANCE)) break;
-    sides = sides.map((side, at) => side + (lacking[at] ?? 0));
+    const drawnLengths = gaps.map(({ between: [first, second] }) =>
+      meanDistance(rows[first] ?? [], rows[second] ?? []),
+    );
+    const shortfalls = wantedLengths.map((length, index) => length - (drawnLengths[index] ?? 0));
+    if (shortfalls.every((length) => Math.abs(length) < DISTANCE_TOLERANCE)) break;
+    sides = sides.map((length, index) => length + (shortfalls[index] ?? 0));
   }
-  const room = edges + shortestLine(sizes) / 2;
-  const areApart = gaps.every(({ between: [one, other] }) =>
-    (shape?.[one] ?? []).every((a) => (shape?.[other] ?? []).every((b) => distance(a, b) >= room)),
+  const minDistance = edges + shortestLine(sizes) / 2;
+  const areRegionsApart = gaps.every(({ between: [first, second] }) =>
+    (shape?.[first] ?? []).every((a) => (shape?.[second] ?? []).every((b) => distance(a, b) >= minDistance)),
   );
-  return areApart && shape !== undefined ? alignHorizontally(shape, gaps) : undefined;
+  return areRegionsApart && shape !== undefined ? alignHorizontally(shape, gaps) : undefined;
 }
 
 /** The replicas' positions, turned so that the two most distant regions are side by side, and a third is above them. */
 function alignHorizontally(shape: readonly (readonly Point[])[], gaps: readonly RegionRoundTrip[]): readonly Point[] {
   const [longest] = gaps.toSorted((a, b) => b.roundTrip - a.roundTrip);
-  const [from, to] = (longest?.between ?? []).map((at) => centroid(shape[at] ?? []));
+  const [from, to] = (longest?.between ?? []).map((regionIndex) => centroid(shape[regionIndex] ?? []));
   if (from === undefined || to === undefined) return shape.flat();
   const level = rotatePoints(shape.flat(), -Math.atan2(to.y - from.y, to.x - from.x));
-  const third = shape.findIndex((_, at) => longest?.between.includes(at) === false);
+  const third = shape.findIndex((_, index) => longest?.between.includes(index) === false);
   const start = shape.slice(0, Math.max(0, third)).flat().length;
   const isBelow = third >= 0 && (level[start]?.y ?? 0) > centroid(level).y;
   return isBelow ? level.map(({ x, y }) => ({ x, y: -y })) : level;
@@ -135,36 +139,43 @@ function triangulate([base = 0, left, right]: readonly number[]): readonly Point
 }
 
 /** The positions of a region's replicas: a row across the direction of the other regions, mainly of the nearest. */
-function rowOf(sizes: StageSizes, count: number, centres: readonly Point[], at: number): readonly Point[] {
-  const centre = centres[at] ?? { x: 0, y: 0 };
-  const others = centres.filter((_, other) => other !== at);
-  const pull = others.reduce(
-    (sum, other) => movePoint(sum, direction(centre, other), 1e6 / distance(centre, other) ** 2),
+function layOutRegionRow(
+  sizes: StageSizes,
+  count: number,
+  centres: readonly Point[],
+  regionIndex: number,
+): readonly Point[] {
+  const centre = centres[regionIndex] ?? { x: 0, y: 0 };
+  const otherCentres = centres.filter((_, index) => index !== regionIndex);
+  const attraction = otherCentres.reduce(
+    (sum, otherCentre) => movePoint(sum, direction(centre, otherCentre), 1e6 / distance(centre, otherCentre) ** 2),
     {
       x: 0,
       y: 0,
     },
   );
-  const ahead = direction({ x: 0, y: 0 }, pull);
-  const across = { x: -ahead.y, y: ahead.x };
+  const heading = direction({ x: 0, y: 0 }, attraction);
+  const rowDirection = { x: -heading.y, y: heading.x };
   const step = Math.max(
     2 * (sizes.reach + sizes.air + sizes.linkGap),
     (sizes.isTerse ? sizes.card.width : sizes.card.height) + sizes.air + 1,
   );
-  return Array.from({ length: count }, (_, slot) => movePoint(centre, across, (slot - (count - 1) / 2) * step));
+  return Array.from({ length: count }, (_, index) => movePoint(centre, rowDirection, (index - (count - 1) / 2) * step));
 }
 
-function meanDistance(some: readonly Point[], others: readonly Point[]): number {
+function meanDistance(points: readonly Point[], otherPoints: readonly Point[]): number {
   let sum = 0;
-  for (const a of some) for (const b of others) sum += distance(a, b);
-  return sum / Math.max(1, some.length * others.length);
+  for (const a of points) for (const b of otherPoints) sum += distance(a, b);
+  return sum / Math.max(1, points.length * otherPoints.length);
 }
 
 /** The rotated maps to try: first along the longer side of the stage, then slightly turned, each also mirrored. */
 function candidateRotations(shape: readonly Point[], isUpright: boolean): readonly (readonly Point[])[] {
-  const mirrored = shape.map(({ x, y }): Point => ({ x, y: -y }));
-  const base = isUpright ? Math.PI / 2 : 0;
-  return ROTATIONS.flatMap((turn) => [shape, mirrored].map((side) => rotatePoints(side, base + turn)));
+  const mirroredShape = shape.map(({ x, y }): Point => ({ x, y: -y }));
+  const baseAngle = isUpright ? Math.PI / 2 : 0;
+  return ROTATIONS.flatMap((angle) =>
+    [shape, mirroredShape].map((variant) => rotatePoints(variant, baseAngle + angle)),
+  );
 }
 
 function rotatePoints(points: readonly Point[], angle: number): readonly Point[] {

@@ -5,13 +5,13 @@ import { type Box, boundsOf, type Point } from "../geometry.ts";
 
 /** The order of replicas around the ring: by id, but with the replicas of each region next to each other. */
 export function ringOrder(ids: readonly ReplicaId[], regions: readonly Region[]): readonly ReplicaId[] {
-  const order = new Set<ReplicaId>();
+  const orderedIds = new Set<ReplicaId>();
   for (const id of ids) {
     const region = regions.find(({ replicas }) => replicas.includes(id));
     for (const member of region?.replicas.toSorted((a, b) => a - b) ?? [id])
-      if (ids.includes(member)) order.add(member);
+      if (ids.includes(member)) orderedIds.add(member);
   }
-  return [...order];
+  return [...orderedIds];
 }
 
 /** Fills `field` with a ring that has an empty place between regions, for their boxes. The largest is on the left. */
@@ -22,18 +22,19 @@ export function placeRegionsOnRing(
 ): readonly Point[] {
   const homes = ring.map((id) => regions.find(({ replicas }) => replicas.includes(id)));
   let total = 0;
-  const slots = homes.map((home, at) => {
-    total += home === homes.at(at - 1) ? 1 : 2;
+  const slots = homes.map((region, index) => {
+    total += region === homes.at(index - 1) ? 1 : 2;
     return total;
   });
-  const most = Math.max(...regions.map(({ replicas }) => replicas.length));
-  const middle = (slots.find((_, at) => homes[at]?.replicas.length === most) ?? 0) + (most - 1) / 2;
-  const places = slots.map((slot) => {
+  const maxRegionSize = Math.max(...regions.map(({ replicas }) => replicas.length));
+  const middle =
+    (slots.find((_, index) => homes[index]?.replicas.length === maxRegionSize) ?? 0) + (maxRegionSize - 1) / 2;
+  const points = slots.map((slot) => {
     const angle = (2 * Math.PI * (slot - middle)) / total;
     return { x: -Math.cos(angle), y: Math.sin(angle) };
   });
-  const bounds = boundsOf(places);
-  return places.map(({ x, y }) => ({
+  const bounds = boundsOf(points);
+  return points.map(({ x, y }) => ({
     x: Math.round(field.x + (field.width * (x - bounds.x)) / bounds.width),
     y: Math.round(field.y + (field.height * (y - bounds.y)) / bounds.height),
   }));

@@ -30,9 +30,11 @@ export interface ReplicaDrag {
   readonly hand?: { readonly at: Point; readonly beyond: number } | undefined;
 }
 
-/** Mean one-way latency in microseconds to the nearest of `others`, ignoring `distance` commands. */
-function configuredLatencyToNearest(network: NetworkConfig, id: ReplicaId, others: readonly ReplicaId[]): number {
-  return Math.min(...others.flatMap((other) => (other === id ? [] : roundTrip(network, id, other) / 2)));
+/** Mean one-way latency in microseconds to the nearest of `candidates`, ignoring `distance` commands. */
+function configuredLatencyToNearest(network: NetworkConfig, id: ReplicaId, candidates: readonly ReplicaId[]): number {
+  return Math.min(
+    ...candidates.flatMap((candidate) => (candidate === id ? [] : roundTrip(network, id, candidate) / 2)),
+  );
 }
 
 /** The distance that a command has given a replica. */
@@ -40,38 +42,38 @@ export function assignedDistance({ replicas }: Pick<Frame, "replicas">, id: Repl
   return replicas.find(({ replicaId }) => replicaId === id)?.status.conditions.distance ?? ZERO;
 }
 
-/** Mean one-way latency from the dragged replica to the nearest of `others`. */
+/** Mean one-way latency from the dragged replica to the nearest of `candidates`. */
 export function latencyToNearestReplica(
   frame: Pick<Frame, "replicas" | "config">,
   { replicaId, distance }: ReplicaDrag,
-  others: readonly ReplicaId[],
+  candidates: readonly ReplicaId[],
 ): Micros {
-  const latencies = others
-    .filter((other) => other !== replicaId)
-    .map((other) => roundTrip(frame.config.network, replicaId, other) / 2 + assignedDistance(frame, other));
+  const latencies = candidates
+    .filter((otherReplica) => otherReplica !== replicaId)
+    .map((candidate) => roundTrip(frame.config.network, replicaId, candidate) / 2 + assignedDistance(frame, candidate));
   return micros(distance + Math.min(...latencies));
 }
 
 /** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */
 export function withDistances(
-  cast: StageInput,
+  input: StageInput,
   frame: Pick<Frame, "replicas" | "config">,
-  pull?: ReplicaDrag,
+  drag?: ReplicaDrag,
 ): StageInput {
   const { network, cluster } = frame.config;
-  const isRing = cluster.regions.length === 0 && cast.ring.length > 1;
+  const isRing = cluster.regions.length === 0 && input.ring.length > 1;
   const latencies =
     isRing && network.overrides.length > 0
-      ? cast.ring.map((id) => configuredLatencyToNearest(network, id, cast.ring))
+      ? input.ring.map((id) => configuredLatencyToNearest(network, id, input.ring))
       : [];
-  const usual = Math.min(...latencies);
-  const far = frame.replicas.flatMap(({ replicaId, status }): readonly DistantReplica[] => {
-    const distance = replicaId === pull?.replicaId ? pull.distance : (status.conditions.distance ?? ZERO);
-    const slot = isRing ? cast.ring.indexOf(replicaId) : -1;
-    const way = latencies[slot];
-    const step = slot < 0 ? 0 : distanceStep(distance + (way === undefined ? 0 : way - usual));
+  const minLatency = Math.min(...latencies);
+  const distantReplicas = frame.replicas.flatMap(({ replicaId, status }): readonly DistantReplica[] => {
+    const distance = replicaId === drag?.replicaId ? drag.distance : (status.conditions.distance ?? ZERO);
+    const ringIndex = isRing ? input.ring.indexOf(replicaId) : -1;
+    const latency = latencies[ringIndex];
+    const step = ringIndex < 0 ? 0 : distanceStep(distance + (latency === undefined ? 0 : latency - minLatency));
     return distance > 0 || step > 0 ? [{ replicaId, distance, step }] : [];
   });
-  const held = pull?.hand && { replicaId: pull.replicaId, ...pull.hand };
-  return { ...cast, gaps: distantRegionGaps(network, cast.regions ?? []), far, held };
+  const dragged = drag?.hand && { replicaId: drag.replicaId, ...drag.hand };
+  return { ...input, gaps: distantRegionGaps(network, input.regions ?? []), far: distantReplicas, held: dragged };
 }

@@ -45,34 +45,36 @@ const MIN_SCALE_RATIO = 0.55;
  * where its links are tangent to the ring, so that they do not block those links.
  */
 function angleOffsets(radii: readonly number[]): readonly number[] {
-  const sum = (angles: readonly number[]) => angles.reduce((all, one) => all + one, 0);
-  const wanted = radii.map((radius, slot) => {
-    const ratio = radius / (radii.at(slot - 1) ?? radius);
+  const sum = (angles: readonly number[]) => angles.reduce((total, angle) => total + angle, 0);
+  const wantedAngles = radii.map((radius, index) => {
+    const ratio = radius / (radii.at(index - 1) ?? radius);
     return Math.acos(Math.min(ratio, 1 / ratio));
   });
-  const share = Math.min(1, Math.PI / sum(wanted));
-  const turns = wanted.map((_, slot) => share * (sum(wanted.slice(0, slot + 1)) - (sum(wanted) * slot) / radii.length));
-  return turns.map((turn) => turn - sum(turns) / turns.length);
+  const shrinkFactor = Math.min(1, Math.PI / sum(wantedAngles));
+  const offsets = wantedAngles.map(
+    (_, index) => shrinkFactor * (sum(wantedAngles.slice(0, index + 1)) - (sum(wantedAngles) * index) / radii.length),
+  );
+  return offsets.map((offset) => offset - sum(offsets) / offsets.length);
 }
 
 /** Returns the largest ring in `field`, with each replica moved outwards by its entry in `steps`. */
 function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }: Stretch): readonly Point[] {
   // In a denser ring, a smaller shift is enough to stand out.
-  const isMany = steps.length > SMALL_CLUSTER_SIZE;
-  const radii = steps.map((step) => 1 + step * perStep * (3 / steps.length) ** (isMany ? 1 : 0.5));
-  const turns = isMany ? angleOffsets(radii) : [];
-  const places = radii.map((radius, slot) => {
-    const angle = ringAngle(slot, steps.length) + (turns[slot] ?? 0);
+  const isLargeCluster = steps.length > SMALL_CLUSTER_SIZE;
+  const radii = steps.map((step) => 1 + step * perStep * (3 / steps.length) ** (isLargeCluster ? 1 : 0.5));
+  const offsets = isLargeCluster ? angleOffsets(radii) : [];
+  const points = radii.map((radius, index) => {
+    const angle = ringAngle(index, steps.length) + (offsets[index] ?? 0);
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   });
-  const bounds = boundsOf(places);
-  const across = field.width / Math.max(1, bounds.width);
-  const down = Math.min(across, field.height / bounds.height);
-  const wide = steps.length === 3 && steps[0] === 0 ? Math.max(widest, SIDEWAYS_ASPECT_RATIO) : widest;
+  const bounds = boundsOf(points);
+  const scaleX = field.width / Math.max(1, bounds.width);
+  const scaleY = Math.min(scaleX, field.height / bounds.height);
+  const aspectRatio = steps.length === 3 && steps[0] === 0 ? Math.max(widest, SIDEWAYS_ASPECT_RATIO) : widest;
   const [from, to] = [centreOf(bounds), centreOf(field)];
-  return places.map(({ x, y }) => ({
-    x: Math.round(to.x + (x - from.x) * Math.min(across, wide * down)),
-    y: Math.round(to.y + (y - from.y) * down),
+  return points.map(({ x, y }) => ({
+    x: Math.round(to.x + (x - from.x) * Math.min(scaleX, aspectRatio * scaleY)),
+    y: Math.round(to.y + (y - from.y) * scaleY),
   }));
 }
 
@@ -86,12 +88,12 @@ function triangleToScale(field: Box, steps: readonly number[]): readonly Point[]
     (step) => NEARBY_LATENCY / 2 + (step === 0 ? 0 : 2 ** step),
   );
   const width = next + last;
-  const along = (width ** 2 + (near + last) ** 2 - (near + next) ** 2) / (2 * width);
-  const height = Math.sqrt((near + last) ** 2 - along ** 2);
+  const apexX = (width ** 2 + (near + last) ** 2 - (near + next) ** 2) / (2 * width);
+  const height = Math.sqrt((near + last) ** 2 - apexX ** 2);
   // Only the first replica belongs at the top. Turning the triangle over keeps the others near their usual places.
   const scale = Math.min(field.width / width, field.height / height) * (apex === 0 ? 1 : -1);
   const centre = centreOf(field);
-  const corners = [along, width, 0].map((x, corner) => ({
+  const corners = [apexX, width, 0].map((x, corner) => ({
     x: Math.round(centre.x + scale * (x - width / 2)),
     y: Math.round(centre.y + scale * height * (corner === 0 ? -0.5 : 0.5)),
   }));
@@ -108,7 +110,7 @@ function chooseRingPlacer(
   if (!controller && !stretch && regions.length > 1 && ring.length > 3)
     return (field) => placeRegionsOnRing(field, ring, regions);
   if (controller === undefined) return stretch && ((field) => stretchedRing(field, steps, stretch));
-  const radii = ring.map((_, slot) => 1 + ((steps[slot] ?? 0) * (stretch?.perStep ?? 0) * 2) / ring.length);
+  const radii = ring.map((_, index) => 1 + ((steps[index] ?? 0) * (stretch?.perStep ?? 0) * 2) / ring.length);
   return (field) => placeBelowController(field, controller, radii);
 }
 
@@ -132,14 +134,14 @@ function stretchedFit(
   return fit;
 }
 
-/** Whether `fit` shows everything that `usual` shows, without being much smaller. */
-function isAsGood(fit: StageFit, usual: StageFit): boolean {
-  const isSeated = ({ seating }: StageFit) => (seating === "between" ? "beside" : seating);
+/** Whether `fit` shows everything that `baseFit` shows, without being much smaller. */
+function isComparableFit(fit: StageFit, baseFit: StageFit): boolean {
+  const normalizeArrangement = ({ seating }: StageFit) => (seating === "between" ? "beside" : seating);
   return (
-    fit.field.height <= usual.field.height + 2 * (usual.field.y - (usual.controller?.reservedHeight ?? 0)) &&
-    isSeated(fit) === isSeated(usual) &&
-    (fit.sizes.shows === "words" || fit.sizes.shows === usual.sizes.shows) &&
-    fit.sizes.scale >= MIN_SCALE_RATIO * usual.sizes.scale
+    fit.field.height <= baseFit.field.height + 2 * (baseFit.field.y - (baseFit.controller?.reservedHeight ?? 0)) &&
+    normalizeArrangement(fit) === normalizeArrangement(baseFit) &&
+    (fit.sizes.shows === "words" || fit.sizes.shows === baseFit.sizes.shows) &&
+    fit.sizes.scale >= MIN_SCALE_RATIO * baseFit.sizes.scale
   );
 }
 
@@ -147,47 +149,49 @@ function isAsGood(fit: StageFit, usual: StageFit): boolean {
 export function fitStretchedRing(size: StageSize, members: StageMembers): StageFit {
   const { ring, far = [] } = members;
   const steps = ring.map((id) => far.find(({ replicaId }) => replicaId === id)?.step ?? 0);
-  const usual = stretchedFit(size, members, []);
-  if (steps.every((step) => step === 0) || ring.length < 3) return usual;
+  const baseFit = stretchedFit(size, members, []);
+  if (steps.every((step) => step === 0) || ring.length < 3) return baseFit;
   // Moving two of three replicas outwards would only enlarge the triangle, and refitting it would undo that.
   if (ring.length === 3 && !members.controller && steps.filter((step) => step > 0).length > 1) {
     const triangle = stretchedFit(size, members, steps, "toScale");
-    if (isAsGood(triangle, usual)) return triangle;
+    if (isComparableFit(triangle, baseFit)) return triangle;
   }
   // Choose the stretch for the largest step, so that a greater distance never looks shorter.
-  const furthest = steps.map((step) => (step === 0 ? 0 : Math.max(step, LAST_DISTANCE_STEP)));
-  const fits = (stretch: Stretch) =>
-    [furthest, steps].every((some) => isAsGood(stretchedFit(size, members, some, stretch), usual));
-  const stretch = STRETCHES.find(fits);
-  return stretch === undefined ? usual : stretchedFit(size, members, steps, stretch);
+  const furthestSteps = steps.map((step) => (step === 0 ? 0 : Math.max(step, LAST_DISTANCE_STEP)));
+  const isAcceptable = (stretch: Stretch) =>
+    [furthestSteps, steps].every((candidateSteps) =>
+      isComparableFit(stretchedFit(size, members, candidateSteps, stretch), baseFit),
+    );
+  const stretch = STRETCHES.find(isAcceptable);
+  return stretch === undefined ? baseFit : stretchedFit(size, members, steps, stretch);
 }
 
-/** Moves each replica to `placeOf(replica)`. Its card and clients follow, clamped to the stage. */
-function moveReplicas(fit: StageFit, placeOf: (stand: ReplicaPosition) => Point): StageFit {
+/** Moves each replica to `newPositionOf(replica)`. Its card and clients follow, clamped to the stage. */
+function moveReplicas(fit: StageFit, newPositionOf: (position: ReplicaPosition) => Point): StageFit {
   const { field } = fit;
-  const stands = new Map(fit.stands.map((stand) => [stand, { ...stand, ...placeOf(stand) }]));
+  const movedPositions = new Map(fit.stands.map((position) => [position, { ...position, ...newPositionOf(position) }]));
   // A client may still stand by the reserved place of a replica that has left.
-  const now = (stand: ReplicaPosition) => stands.get(stand) ?? stand;
-  const along = <Thing extends Box>(box: Thing, owner: ReplicaPosition): Thing => ({
+  const movedPositionOf = (position: ReplicaPosition) => movedPositions.get(position) ?? position;
+  const moveWithOwner = <Moved extends Box>(box: Moved, owner: ReplicaPosition): Moved => ({
     ...box,
-    x: clampBetween(field.x, box.x + now(owner).x - owner.x, field.x + field.width - box.width),
-    y: clampBetween(field.y, box.y + now(owner).y - owner.y, field.y + field.height - box.height),
+    x: clampBetween(field.x, box.x + movedPositionOf(owner).x - owner.x, field.x + field.width - box.width),
+    y: clampBetween(field.y, box.y + movedPositionOf(owner).y - owner.y, field.y + field.height - box.height),
   });
   return {
     ...fit,
     regionBoxes: undefined,
-    stands: [...stands.values()],
-    links: fit.links.map(({ a, b }) => ({ a: now(a), b: now(b) })),
+    stands: [...movedPositions.values()],
+    links: fit.links.map(({ a, b }) => ({ a: movedPositionOf(a), b: movedPositionOf(b) })),
     cards: fit.cards.map((card) => ({
-      ...along(card, card.owner),
-      lower: along(card.lower, card.owner),
-      owner: now(card.owner),
+      ...moveWithOwner(card, card.owner),
+      lower: moveWithOwner(card.lower, card.owner),
+      owner: movedPositionOf(card.owner),
     })),
     shops: fit.shops.map(({ clientId, owner, pill, label }) => ({
       clientId,
-      owner: now(owner),
-      pill: along(pill, owner),
-      label: label && along(label, owner),
+      owner: movedPositionOf(owner),
+      pill: moveWithOwner(pill, owner),
+      label: label && moveWithOwner(label, owner),
     })),
   };
 }
@@ -195,26 +199,34 @@ function moveReplicas(fit: StageFit, placeOf: (stand: ReplicaPosition) => Point)
 /**
  * Puts the dragged replica at the pointer, and interpolates the others towards the layout for the next distance step.
  */
-export function withDraggedReplica(size: StageSize, cast: StageInput, fit: StageFit): StageFit {
-  const { held, far = [] } = cast;
+export function withDraggedReplica(size: StageSize, input: StageInput, fit: StageFit): StageFit {
+  const { held, far = [] } = input;
   if (held === undefined) return fit;
   const { replicaId, at, beyond } = held;
-  const own = far.find((one) => one.replicaId === replicaId) ?? { replicaId, distance: ZERO, step: 0 };
-  const step = clampBetween(0, own.step + Math.sign(beyond), LAST_DISTANCE_STEP + 1);
-  const next = fitStretchedRing(size, { ...cast, far: [...far.filter((one) => one !== own), { ...own, step }] });
+  const draggedReplica = far.find((candidate) => candidate.replicaId === replicaId) ?? {
+    replicaId,
+    distance: ZERO,
+    step: 0,
+  };
+  const step = clampBetween(0, draggedReplica.step + Math.sign(beyond), LAST_DISTANCE_STEP + 1);
+  const next = fitStretchedRing(size, {
+    ...input,
+    far: [...far.filter((candidate) => candidate !== draggedReplica), { ...draggedReplica, step }],
+  });
   const { field, sizes } = fit;
   const { reach } = sizes;
-  return moveReplicas(fit, (stand) => {
-    if (stand.replicaId === replicaId) {
+  return moveReplicas(fit, (position) => {
+    if (position.replicaId === replicaId) {
       return { x: clampBetween(reach, at.x, size.width - reach), y: clampBetween(reach, at.y, size.height - reach) };
     }
-    const { x, y } = next.stands.find((one) => one.replicaId === stand.replicaId) ?? stand;
+    const { x, y } = next.stands.find((candidate) => candidate.replicaId === position.replicaId) ?? position;
     // Stop before the replica's card would leave the stage.
-    const card = fit.cards.find(({ owner }) => owner === stand) ?? { ...stand, width: 0, height: 0 };
-    const [left, up] = [field.x - card.x, field.y - card.y];
+    const card = fit.cards.find(({ owner }) => owner === position) ?? { ...position, width: 0, height: 0 };
+    const [shiftLeft, shiftUp] = [field.x - card.x, field.y - card.y];
     return {
-      x: stand.x + clampBetween(left, Math.abs(beyond) * (x - stand.x), left + field.width - card.width),
-      y: stand.y + clampBetween(up, Math.abs(beyond) * (y - stand.y), up + field.height - card.height),
+      x:
+        position.x + clampBetween(shiftLeft, Math.abs(beyond) * (x - position.x), shiftLeft + field.width - card.width),
+      y: position.y + clampBetween(shiftUp, Math.abs(beyond) * (y - position.y), shiftUp + field.height - card.height),
     };
   });
 }

@@ -15,30 +15,30 @@ export class TrafficEstimator {
   readonly #rates = new Map<string, number>();
   #perRealSecond = 0;
   #longest = 0;
-  #tooQuick = false;
-  #started = false;
+  #isTooFast = false;
+  #hasStarted = false;
 
   /** Adds one frame, `elapsed` real seconds after the last one. The frames of a paused run change nothing. */
-  observe(all: readonly MessageFrame[], elapsed: number, playbackRate: number, playing: boolean): void {
-    if (!playing) return;
+  observe(messages: readonly MessageFrame[], elapsed: number, playbackRate: number, isPlaying: boolean): void {
+    if (!isPlaying) return;
     const lengthOf = ({ deliverAt, sentAt }: MessageFrame) => deliverAt - sentAt;
-    for (const flight of all) this.#longest = Math.max(this.#longest, lengthOf(flight));
-    const flights = all.filter((flight) => lengthOf(flight) * OUTLIER_FACTOR >= this.#longest);
-    const weight = this.#started ? 1 - Math.exp(-Math.max(elapsed, 0.001) / SMOOTHING_SECONDS) : 1;
-    this.#started = true;
+    for (const message of messages) this.#longest = Math.max(this.#longest, lengthOf(message));
+    const flights = messages.filter((message) => lengthOf(message) * OUTLIER_FACTOR >= this.#longest);
+    const weight = this.#hasStarted ? 1 - Math.exp(-Math.max(elapsed, 0.001) / SMOOTHING_SECONDS) : 1;
+    this.#hasStarted = true;
     const now = new Map<string, number>();
-    for (const flight of flights) {
-      const key = undirectedLinkKey(flight.from, flight.to);
-      now.set(key, (now.get(key) ?? 0) + 1e6 / Math.max(1, lengthOf(flight)));
+    for (const message of flights) {
+      const key = undirectedLinkKey(message.from, message.to);
+      now.set(key, (now.get(key) ?? 0) + 1e6 / Math.max(1, lengthOf(message)));
     }
     for (const key of new Set([...this.#rates.keys(), ...now.keys()])) {
-      const before = this.#rates.get(key) ?? 0;
-      const rate = before + ((now.get(key) ?? 0) - before) * weight;
+      const previousRate = this.#rates.get(key) ?? 0;
+      const rate = previousRate + ((now.get(key) ?? 0) - previousRate) * weight;
       if (rate < IDLE_RATE / 4 && !now.has(key)) this.#rates.delete(key);
       else this.#rates.set(key, rate);
     }
     this.#perRealSecond += (arrivalsPerSecond(flights) * playbackRate - this.#perRealSecond) * weight;
-    this.#tooQuick = isTooFastToFollow(this.#perRealSecond, this.#tooQuick);
+    this.#isTooFast = isTooFastToFollow(this.#perRealSecond, this.#isTooFast);
   }
 
   /** Resets all rates, because they are meaningless after a jump in time or in another run. */
@@ -46,12 +46,12 @@ export class TrafficEstimator {
     this.#rates.clear();
     this.#perRealSecond = 0;
     this.#longest = 0;
-    this.#started = false;
+    this.#hasStarted = false;
   }
 
   /** True when links should show numbers instead of single messages. */
   get tooQuick(): boolean {
-    return this.#tooQuick;
+    return this.#isTooFast;
   }
 
   /** Messages per virtual second on the busiest link. */

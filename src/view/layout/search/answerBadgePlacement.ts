@@ -33,16 +33,18 @@ export function placeAnswerBadge(
     height: 2 * STATUS_ICON_OVERHANG,
   }));
   const { countdowns = [], inSync } = layout;
-  const taken = withBoxes(layout.taken, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
+  const obstacles = withBoxes(layout.taken, [...labels, ...statusIcons, ...countdowns, ...(inSync?.labels ?? [])]);
   const glyph = replicaDisc(replica, layout.sizes);
-  const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, taken));
+  const candidates = BADGE_SIZES.map((size) => listBadgeCandidates(glyph, size, obstacles));
   // The badge is easiest to read directly above its replica, even if it covers a link there.
-  const large = layout.sizes.textSize > SMALL_TEXT_SIZE ? listBadgeCandidates(glyph, LARGE_BADGE_SIZE, taken) : [];
+  const large = layout.sizes.textSize > SMALL_TEXT_SIZE ? listBadgeCandidates(glyph, LARGE_BADGE_SIZE, obstacles) : [];
   const measureDistance = (box: Box): number => Math.round(distanceToBox(glyph, box));
-  const otherCards = layout.replicas.flatMap((other) => (other === replica ? [] : inflateBox(other.card, CARD_MARGIN)));
-  const apart = withBoxes(taken, otherCards);
-  const above = [...large, ...candidates.flat()]
+  const otherCards = layout.replicas.flatMap((otherReplica) =>
+    otherReplica === replica ? [] : inflateBox(otherReplica.card, CARD_MARGIN),
+  );
+  const obstaclesWithCards = withBoxes(obstacles, otherCards);
+  const boxAbove = [...large, ...candidates.flat()]
     .toSorted((a, b) => measureDistance(a) - measureDistance(b))
-    .find((box) => box.y < glyph.y - glyph.radius && isBoxFree(box, apart));
-  return above ?? candidates.flatMap((boxes) => findBestFreeBox(boxes, taken) ?? []).at(0);
+    .find((box) => box.y < glyph.y - glyph.radius && isBoxFree(box, obstaclesWithCards));
+  return boxAbove ?? candidates.flatMap((boxes) => findBestFreeBox(boxes, obstacles) ?? []).at(0);
 }

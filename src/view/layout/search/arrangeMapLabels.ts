@@ -36,26 +36,28 @@ export interface ArrangedLabels<Label> {
   readonly areas: readonly PlacedMapLabel[];
 }
 
-function isFree(box: Box, taken: readonly Box[]): boolean {
-  return taken.every((other) => overlapArea(box, other) === 0);
+function isFree(box: Box, occupiedBoxes: readonly Box[]): boolean {
+  return occupiedBoxes.every((otherBox) => overlapArea(box, otherBox) === 0);
 }
 
 /** A name that is in the way moves by one of `shifts` lines, or is left out. */
-function fitAreas(areas: readonly PlacedMapLabel[], room: LabelRoom, shifts: readonly number[]): PlacedMapLabel[] {
-  const kept: PlacedMapLabel[] = [];
+function fitAreas(areas: readonly PlacedMapLabel[], labelArea: LabelRoom, shifts: readonly number[]): PlacedMapLabel[] {
+  const keptLabels: PlacedMapLabel[] = [];
   for (const area of areas) {
-    const free = shifts
+    const freeBox = shifts
       .map((lines) => ({ ...area, y: area.y + lines * area.height }))
-      .find((box) => encloses({ ...room, x: 0, y: 0 }, box) && isFree(box, [...room.taken, ...kept]));
-    if (free !== undefined) kept.push(free);
+      .find((box) => encloses({ ...labelArea, x: 0, y: 0 }, box) && isFree(box, [...labelArea.taken, ...keptLabels]));
+    if (freeBox !== undefined) keptLabels.push(freeBox);
   }
-  return kept;
+  return keptLabels;
 }
 
 /** Keeps the first label of each item. */
-function listOnce<Label extends ItemLabel>(labels: readonly (Label | undefined)[]): readonly Label[] {
-  const all = labels.filter((label) => label !== undefined);
-  return all.filter((label, at) => all.findIndex(({ position }) => position === label.position) === at);
+function dedupeLabels<Label extends ItemLabel>(labels: readonly (Label | undefined)[]): readonly Label[] {
+  const definedLabels = labels.filter((label) => label !== undefined);
+  return definedLabels.filter(
+    (label, index) => definedLabels.findIndex(({ position }) => position === label.position) === index,
+  );
 }
 
 /**
@@ -64,26 +66,39 @@ function listOnce<Label extends ItemLabel>(labels: readonly (Label | undefined)[
  */
 export function arrangeMapLabels<Label extends ItemLabel>(
   { cross, results, marked, hovered, areas, needsAreas }: WantedLabels<Label>,
-  room: LabelRoom,
+  area: LabelRoom,
 ): ArrangedLabels<Label> {
-  const around = (point: Point | undefined, radius: number): readonly Box[] =>
-    point ? [boxCentredAt(point, { width: 2 * radius * room.mark, height: 2 * radius * room.mark })] : [];
-  const place = (labels: readonly Label[], taken: readonly Box[]): readonly Box[] =>
-    labels[0] ? placeItemLabels(labels, cross ?? labels[0], { ...room, taken }, room.mark) : [];
-  const taken = [...room.taken, ...around(cross, MARK_RADIUS_PX.cross), ...around(marked, MARK_RADIUS_PX.ring)];
-  const dots = results.flatMap((result) => around(result, MARK_RADIUS_PX.dot));
-  const needed = needsAreas ? fitAreas(areas, { ...room, taken }, [0, -0.5, 0.5, -1.1, 1.1]) : [];
-  const lasting = listOnce([marked, ...results]);
-  const preferred = place(lasting, [...taken, ...needed]);
-  const items = listOnce([hovered, ...lasting]).flatMap((label) => {
-    const own = preferred[lasting.findIndex(({ position }) => position === label.position)];
-    const others = [...taken, ...needed, ...dots, ...preferred.filter((box) => box !== own)];
-    const fits = (box: Box): boolean => box.width === label.width && box.height === label.height && isFree(box, taken);
-    const box = own && fits(own) ? own : (place([label], others).find(fits) ?? place([label], taken).find(fits));
+  const boxesAround = (point: Point | undefined, radius: number): readonly Box[] =>
+    point ? [boxCentredAt(point, { width: 2 * radius * area.mark, height: 2 * radius * area.mark })] : [];
+  const placeLabels = (labels: readonly Label[], occupiedBoxes: readonly Box[]): readonly Box[] =>
+    labels[0] ? placeItemLabels(labels, cross ?? labels[0], { ...area, taken: occupiedBoxes }, area.mark) : [];
+  const occupiedBoxes = [
+    ...area.taken,
+    ...boxesAround(cross, MARK_RADIUS_PX.cross),
+    ...boxesAround(marked, MARK_RADIUS_PX.ring),
+  ];
+  const dots = results.flatMap((result) => boxesAround(result, MARK_RADIUS_PX.dot));
+  const areaLabels = needsAreas ? fitAreas(areas, { ...area, taken: occupiedBoxes }, [0, -0.5, 0.5, -1.1, 1.1]) : [];
+  const persistentLabels = dedupeLabels([marked, ...results]);
+  const preferredBoxes = placeLabels(persistentLabels, [...occupiedBoxes, ...areaLabels]);
+  const items = dedupeLabels([hovered, ...persistentLabels]).flatMap((label) => {
+    const preferredBox = preferredBoxes[persistentLabels.findIndex(({ position }) => position === label.position)];
+    const obstacles = [
+      ...occupiedBoxes,
+      ...areaLabels,
+      ...dots,
+      ...preferredBoxes.filter((box) => box !== preferredBox),
+    ];
+    const isUsable = (box: Box): boolean =>
+      box.width === label.width && box.height === label.height && isFree(box, occupiedBoxes);
+    const box =
+      preferredBox && isUsable(preferredBox)
+        ? preferredBox
+        : (placeLabels([label], obstacles).find(isUsable) ?? placeLabels([label], occupiedBoxes).find(isUsable));
     if (box === undefined) return [];
-    taken.push(box);
+    occupiedBoxes.push(box);
     return [{ ...label, box }];
   });
-  if (!needsAreas) taken.push(...dots, ...around(hovered, MARK_RADIUS_PX.ring));
-  return { items, areas: fitAreas(needsAreas ? needed : areas, { ...room, taken }, [0]) };
+  if (!needsAreas) occupiedBoxes.push(...dots, ...boxesAround(hovered, MARK_RADIUS_PX.ring));
+  return { items, areas: fitAreas(needsAreas ? areaLabels : areas, { ...area, taken: occupiedBoxes }, [0]) };
 }

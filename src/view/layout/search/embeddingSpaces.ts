@@ -9,21 +9,23 @@ export interface EmbeddingSpaces {
 }
 
 /** As shares of the items' extent: the margin inside a frame, and the gap between the frames. */
-const MARGIN = 0.07;
-const GAP = { beside: 0.06, below: 0.22 } as const;
+const FRAME_MARGIN_FRACTION = 0.07;
+const FRAME_GAP_FRACTIONS = { beside: 0.06, below: 0.22 } as const;
 
 /** The first space keeps the items' `extent`. The second is to its right or, if `isStacked`, below it. */
 export function separateSpaces(extent: Extent, isStacked: boolean): EmbeddingSpaces {
   const [width, height] = [extent.right - extent.left || 1, extent.bottom - extent.top || 1];
-  const grow = (x: number, y: number): Extent => ({
-    left: extent.left - MARGIN * width + x,
-    right: extent.right + MARGIN * width + x,
-    top: extent.top - MARGIN * height + y,
-    bottom: extent.bottom + MARGIN * height + y,
+  const shiftedExtent = (x: number, y: number): Extent => ({
+    left: extent.left - FRAME_MARGIN_FRACTION * width + x,
+    right: extent.right + FRAME_MARGIN_FRACTION * width + x,
+    top: extent.top - FRAME_MARGIN_FRACTION * height + y,
+    bottom: extent.bottom + FRAME_MARGIN_FRACTION * height + y,
   });
-  const whole = 1 + 2 * MARGIN;
-  const second = isStacked ? grow(0, (whole + GAP.below) * height) : grow((whole + GAP.beside) * width, 0);
-  return { first: grow(0, 0), second };
+  const paddedScale = 1 + 2 * FRAME_MARGIN_FRACTION;
+  const second = isStacked
+    ? shiftedExtent(0, (paddedScale + FRAME_GAP_FRACTIONS.below) * height)
+    : shiftedExtent((paddedScale + FRAME_GAP_FRACTIONS.beside) * width, 0);
+  return { first: shiftedExtent(0, 0), second };
 }
 
 export function extentOfSpaces({ first, second }: EmbeddingSpaces): Extent {

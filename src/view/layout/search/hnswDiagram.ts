@@ -19,33 +19,40 @@ export interface LayerMark {
 /** Sizes in CSS pixels: height of a layer, height of the lowest layer, and free space beside the marks. */
 const LAYER_HEIGHT = 40;
 const BASE_LAYER_HEIGHT = 72;
-const MARGIN = 10;
+const MARGIN_PX = 10;
 /** Number of rows in the lowest layer. Marks are distributed over them, so that they do not cover each other. */
 const BASE_LAYER_ROWS = 4;
 
-function kindOf(step: SearchPath["steps"][number], at: number, found: ReadonlySet<string>): LayerMark["kind"] {
-  if (at === 0) return "entry";
+function kindOf(step: SearchPath["steps"][number], index: number, foundIds: ReadonlySet<string>): LayerMark["kind"] {
+  if (index === 0) return "entry";
   if (step.isDead) return "dead";
-  return step.layer === 0 && found.has(step.id) ? "answer" : "visited";
+  return step.layer === 0 && foundIds.has(step.id) ? "answer" : "visited";
 }
 
 /** The picture in CSS pixels: a band for each layer, the uppermost first, and a mark for each node on the path. */
 export function layoutHnswDiagram({ layers, steps, found }: SearchPath, width: number) {
-  const [low = 0, high = 1] = extent(steps, ({ score }) => score);
+  const [minScore = 0, high = 1] = extent(steps, ({ score }) => score);
   const x = scaleLinear()
-    .domain(low === high ? [low - 1, high] : [low, high])
-    .range([MARGIN, width - MARGIN]);
+    .domain(minScore === high ? [minScore - 1, high] : [minScore, high])
+    .range([MARGIN_PX, width - MARGIN_PX]);
   const answers = new Set(found);
   const topOf = (layer: number) => (layers.length - 1 - layer) * LAYER_HEIGHT;
-  const marks = steps.map((step, at): LayerMark => {
+  const marks = steps.map((step, index): LayerMark => {
     const top = topOf(step.layer);
-    const row = (at % BASE_LAYER_ROWS) + 1;
+    const row = (index % BASE_LAYER_ROWS) + 1;
     const y =
       step.layer === 0 ? top + 16 + (row * (BASE_LAYER_HEIGHT - 16)) / (BASE_LAYER_ROWS + 1) : top + LAYER_HEIGHT - 12;
-    return { layer: step.layer, id: step.id, score: step.score, x: x(step.score), y, kind: kindOf(step, at, answers) };
+    return {
+      layer: step.layer,
+      id: step.id,
+      score: step.score,
+      x: x(step.score),
+      y,
+      kind: kindOf(step, index, answers),
+    };
   });
   const first = marks.findIndex(({ layer }) => layer === 0);
-  const descent = marks.slice(0, first + 1).map((mark, at) => `${at === 0 ? "M" : "L"}${mark.x} ${mark.y}`);
+  const descent = marks.slice(0, first + 1).map((mark, index) => `${index === 0 ? "M" : "L"}${mark.x} ${mark.y}`);
   const bands = layers.map((nodes, layer) => ({
     layer,
     nodes,

@@ -6,20 +6,21 @@ export function nearestRows(
   rows: Float32Array,
   values: Float32Array,
   count: number,
-  isAsked: (row: number) => boolean,
+  isCandidate: (row: number) => boolean,
 ): readonly number[] {
   const dimension = values.length;
-  const found: { readonly row: number; readonly score: number }[] = [];
+  const matches: { readonly row: number; readonly score: number }[] = [];
   for (let row = 0; row * dimension < rows.length; row += 1) {
-    if (!isAsked(row)) continue;
+    if (!isCandidate(row)) continue;
     let score = 0;
-    for (let at = 0; at < dimension; at += 1) score += (rows[row * dimension + at] ?? 0) * (values[at] ?? 0);
-    if (found.length === count && score <= (found.at(-1)?.score ?? score)) continue;
-    const place = found.findIndex((known) => score > known.score);
-    found.splice(place < 0 ? found.length : place, 0, { row, score });
-    found.length = Math.min(found.length, count);
+    for (let index = 0; index < dimension; index += 1)
+      score += (rows[row * dimension + index] ?? 0) * (values[index] ?? 0);
+    if (matches.length === count && score <= (matches.at(-1)?.score ?? score)) continue;
+    const insertIndex = matches.findIndex((match) => score > match.score);
+    matches.splice(insertIndex < 0 ? matches.length : insertIndex, 0, { row, score });
+    matches.length = Math.min(matches.length, count);
   }
-  return found.map(({ row }) => row);
+  return matches.map(({ row }) => row);
 }
 
 /** More iterations would move the result by less than a pixel. */
@@ -28,20 +29,20 @@ const MEDIAN_ITERATIONS = 40;
 /** The geometric median of the points (Weiszfeld's algorithm). One point that is far away hardly changes it. */
 export function geometricMedian(points: readonly Point[]): Point {
   const middle = (weights: readonly number[]): Point => {
-    const all = weights.reduce((sum, weight) => sum + weight, 0) || 1;
-    const along = (value: (point: Point) => number) =>
-      points.reduce((sum, point, at) => sum + value(point) * (weights[at] ?? 0), 0) / all;
-    return { x: along(({ x }) => x), y: along(({ y }) => y) };
+    const totalWeight = weights.reduce((sum, weight) => sum + weight, 0) || 1;
+    const weightedMean = (value: (point: Point) => number) =>
+      points.reduce((sum, point, index) => sum + value(point) * (weights[index] ?? 0), 0) / totalWeight;
+    return { x: weightedMean(({ x }) => x), y: weightedMean(({ y }) => y) };
   };
-  let at = middle(points.map(() => 1));
-  const wayTo = ({ x, y }: Point) => Math.hypot(x - at.x, y - at.y);
+  let estimate = middle(points.map(() => 1));
+  const distanceToEstimate = ({ x, y }: Point) => Math.hypot(x - estimate.x, y - estimate.y);
   for (let round = 0; round < MEDIAN_ITERATIONS; round += 1) {
-    const ways = points.map(wayTo);
-    const near = ways.toSorted((one, other) => one - other)[Math.floor(points.length / 2)] ?? 0;
-    if (near === 0) return at;
-    at = middle(ways.map((way) => 1 / Math.max(way, near / 2)));
+    const distances = points.map(distanceToEstimate);
+    const medianDistance = distances.toSorted((a, b) => a - b)[Math.floor(points.length / 2)] ?? 0;
+    if (medianDistance === 0) return estimate;
+    estimate = middle(distances.map((gap) => 1 / Math.max(gap, medianDistance / 2)));
   }
-  return at;
+  return estimate;
 }
 
 /** Factor by which a point has to be nearer than all others to be clearly the nearest. */
@@ -50,11 +51,12 @@ const NEAREST_MARGIN = 1.25;
 /** A position between `points`, moved towards the first point until that is clearly the nearest. */
 export function placeNearestToFirst(points: readonly Point[]): Point {
   const middle = geometricMedian(points);
-  const [first, ...others] = points;
+  const [first, ...otherPoints] = points;
   if (first === undefined) return middle;
-  for (let share = 0; share < 1; share += 0.1) {
-    const at = interpolatePoint(middle, first, share);
-    if (others.every((other) => distance(at, other) >= NEAREST_MARGIN * distance(at, first))) return at;
+  for (let fraction = 0; fraction < 1; fraction += 0.1) {
+    const estimate = interpolatePoint(middle, first, fraction);
+    if (otherPoints.every((point) => distance(estimate, point) >= NEAREST_MARGIN * distance(estimate, first)))
+      return estimate;
   }
   return first;
 }

@@ -49,9 +49,9 @@ export function applyRotation({ cosine, sine, mirror }: MapRotation, x: number, 
   return [mirror * x * cosine - y * sine, mirror * x * sine + y * cosine];
 }
 
-const ROTATIONS = Array.from({ length: 2 * ROTATION_COUNT }, (_, at): MapRotation => {
-  const angle = (2 * Math.PI * (at % ROTATION_COUNT)) / ROTATION_COUNT;
-  return { cosine: Math.cos(angle), sine: Math.sin(angle), mirror: at < ROTATION_COUNT ? 1 : -1 };
+const ROTATIONS = Array.from({ length: 2 * ROTATION_COUNT }, (_, index): MapRotation => {
+  const angle = (2 * Math.PI * (index % ROTATION_COUNT)) / ROTATION_COUNT;
+  return { cosine: Math.cos(angle), sine: Math.sin(angle), mirror: index < ROTATION_COUNT ? 1 : -1 };
 });
 
 interface ScoredOrientation extends Orientation {
@@ -60,61 +60,68 @@ interface ScoredOrientation extends Orientation {
 
 /** The best size and position for points that are already rotated. */
 function bestFit(
-  turn: MapRotation,
+  rotation: MapRotation,
   points: readonly (readonly [number, number])[],
   window: MapWindow,
 ): ScoredOrientation {
   const { width, height, margin, taken, reach } = window;
   const [left = 0, right = 0] = extent(points, ([x]) => x);
   const [top = 0, bottom = 0] = extent(points, ([, y]) => y);
-  const [across, down] = [Math.max(right - left, 1e-9), Math.max(bottom - top, 1e-9)];
-  const [roomX, roomY] = [Math.max(1, width - 2 * margin), Math.max(1, height - 2 * margin)];
-  const least = Math.min(roomX / across, roomY / down);
-  const [mostX, mostY] = [roomX / across, roomY / down].map((own) => Math.min(own, least * MAX_STRETCH));
-  let best: ScoredOrientation | undefined;
+  const [extentWidth, extentHeight] = [Math.max(right - left, 1e-9), Math.max(bottom - top, 1e-9)];
+  const [availableWidth, availableHeight] = [Math.max(1, width - 2 * margin), Math.max(1, height - 2 * margin)];
+  const uniformScale = Math.min(availableWidth / extentWidth, availableHeight / extentHeight);
+  const [maxScaleX, maxScaleY] = [availableWidth / extentWidth, availableHeight / extentHeight].map((axisScale) =>
+    Math.min(axisScale, uniformScale * MAX_STRETCH),
+  );
+  let bestOrientation: ScoredOrientation | undefined;
   for (const size of SIZES) {
-    const [scaleX, scaleY] = [(mostX ?? least) * size, (mostY ?? least) * size];
+    const [scaleX, scaleY] = [(maxScaleX ?? uniformScale) * size, (maxScaleY ?? uniformScale) * size];
     for (const alignX of size === 1 ? [0.5] : ALIGNMENTS) {
       for (const alignY of size === 1 ? [0.5] : ALIGNMENTS) {
-        const shiftX = margin + (roomX - across * scaleX) * alignX - left * scaleX;
-        const shiftY = margin + (roomY - down * scaleY) * alignY - top * scaleY;
-        const hidden = points.filter(([x, y]) => {
+        const shiftX = margin + (availableWidth - extentWidth * scaleX) * alignX - left * scaleX;
+        const shiftY = margin + (availableHeight - extentHeight * scaleY) * alignY - top * scaleY;
+        const hiddenCount = points.filter(([x, y]) => {
           const point = { x: x * scaleX + shiftX, y: y * scaleY + shiftY };
           return taken.some((box) => distanceToBox(point, box) < reach);
         }).length;
         // Hiding a tenth of the points under texts is as bad as a map of half the size.
-        const worth = scaleX * scaleY * across * down * Math.max(0.01, 1 - (5 * hidden) / points.length);
-        if (best === undefined || worth > best.worth) best = { turn, fit: { scaleX, scaleY, shiftX, shiftY }, worth };
+        const score =
+          scaleX * scaleY * extentWidth * extentHeight * Math.max(0.01, 1 - (5 * hiddenCount) / points.length);
+        if (bestOrientation === undefined || score > bestOrientation.worth)
+          bestOrientation = { turn: rotation, fit: { scaleX, scaleY, shiftX, shiftY }, worth: score };
       }
     }
   }
-  return best ?? { turn, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
+  return bestOrientation ?? { turn: rotation, fit: { scaleX: 1, scaleY: 1, shiftX: 0, shiftY: 0 }, worth: 0 };
 }
 
 /**
- * Finds the best rotation and scale for the first `count` items. Keeps `before` if `isKept` or if it is nearly as good.
+ * Finds the best rotation and scale for the first `count` items. Keeps `previousRotation` if `isKept` or if it is nearly as good.
  */
 export function chooseMapOrientation(
-  places: MapCoordinates,
+  coordinates: MapCoordinates,
   count: number,
   window: MapWindow,
-  before?: MapRotation,
+  previousRotation?: MapRotation,
   isKept: boolean = false,
 ): Orientation {
   const step = Math.max(1, Math.ceil(count / MAX_SAMPLE_POINTS));
-  const tried = (turn: MapRotation, every: number) => {
+  const scoreRotation = (rotation: MapRotation, stride: number) => {
     const points: (readonly [number, number])[] = [];
-    for (let at = 0; at < count; at += every)
-      points.push(applyRotation(turn, places[2 * at] ?? 0, places[2 * at + 1] ?? 0));
-    return bestFit(turn, points, window);
+    for (let index = 0; index < count; index += stride)
+      points.push(applyRotation(rotation, coordinates[2 * index] ?? 0, coordinates[2 * index + 1] ?? 0));
+    return bestFit(rotation, points, window);
   };
-  if (isKept && before !== undefined) return tried(before, 1);
+  if (isKept && previousRotation !== undefined) return scoreRotation(previousRotation, 1);
   // If the positions were computed for such a window, they need no rotation.
-  const own = tried(before ?? NO_ROTATION, step);
-  if (own.worth > SUFFICIENT_FILL * window.width * window.height) return tried(own.turn, 1);
-  const best = ROTATIONS.map((turn) => tried(turn, step)).reduce((one, other) =>
-    other.worth > one.worth ? other : one,
+  const current = scoreRotation(previousRotation ?? NO_ROTATION, step);
+  if (current.worth > SUFFICIENT_FILL * window.width * window.height) return scoreRotation(current.turn, 1);
+  const bestOrientation = ROTATIONS.map((rotation) => scoreRotation(rotation, step)).reduce((best, candidate) =>
+    candidate.worth > best.worth ? candidate : best,
   );
   // The final size is computed from all points, because nothing may be outside the window.
-  return tried(own.worth * MIN_IMPROVEMENT >= best.worth ? own.turn : best.turn, 1);
+  return scoreRotation(
+    current.worth * MIN_IMPROVEMENT >= bestOrientation.worth ? current.turn : bestOrientation.turn,
+    1,
+  );
 }

@@ -43,11 +43,11 @@ const BEST_ANGLE_WEIGHT = 0.4;
 const MAX_DECIMALS = 6;
 const MIN_RING_GAP = 0.2;
 
-function createRadiusScale(items: readonly MappedItem[], best: readonly PathNode[]): (score: number) => number {
+function createRadiusScale(items: readonly MappedItem[], bestNodes: readonly PathNode[]): (score: number) => number {
   const scoreOf = ({ score }: PathNode): number => score;
   const knots = [
-    [median(best, scoreOf), BEST_RADIUS],
-    ...RADIUS_BY_QUANTILE.map(([share, radius]) => [quantile(items, share, scoreOf), radius] as const),
+    [median(bestNodes, scoreOf), BEST_RADIUS],
+    ...RADIUS_BY_QUANTILE.map(([fraction, radius]) => [quantile(items, fraction, scoreOf), radius] as const),
   ] as const;
   const [scores, radii] = [[1], [0]];
   for (const [score, radius] of knots) {
@@ -63,36 +63,40 @@ function chooseRings(radiusOf: (score: number) => number, lowest: number): reado
   const rings: Ring[] = [];
   for (const score of [2, 10, 20, 100].flatMap((count) => ticks(lowest, 1, count))) {
     const radius = radiusOf(score);
-    const isClear = [0, ...rings.map((ring) => ring.radius)].every((other) => Math.abs(other - radius) >= MIN_RING_GAP);
+    const isClear = [0, ...rings.map((ring) => ring.radius)].every(
+      (ringRadius) => Math.abs(ringRadius - radius) >= MIN_RING_GAP,
+    );
     if (isClear && radius < 1) rings.push({ score, radius });
   }
-  return rings.sort((one, other) => one.radius - other.radius);
+  return rings.sort((a, b) => a.radius - b.radius);
 }
 
 /**
  * Spreads the items evenly around the circle, in the order of their bearings from the embedding map's middle.
  * Items that are near each other on the map therefore stay together.
  */
-function spreadAngles(items: readonly MappedItem[], best: readonly PathNode[]): ReadonlyMap<string, number> {
+function spreadAngles(items: readonly MappedItem[], bestNodes: readonly PathNode[]): ReadonlyMap<string, number> {
   const origin = centroid(items);
-  const bestIds = new Set(best.map(({ id }) => id));
-  const bestWeight = Math.max(1, (BEST_ANGLE_WEIGHT * items.length) / Math.max(5, best.length));
+  const bestIds = new Set(bestNodes.map(({ id }) => id));
+  const bestWeight = Math.max(1, (BEST_ANGLE_WEIGHT * items.length) / Math.max(5, bestNodes.length));
   const sorted = items
     .map(({ id, x, y }) => ({
       id,
       bearing: Math.atan2(y - origin.y, x - origin.x),
       weight: bestIds.has(id) ? bestWeight : 1,
     }))
-    .sort((one, other) => one.bearing - other.bearing);
-  const ends = cumsum(sorted, ({ weight }) => weight);
-  const step = (2 * Math.PI - LABEL_WEDGE) / (ends.at(-1) ?? 1);
-  return new Map(sorted.map(({ id, weight }, rank) => [id, LABEL_WEDGE / 2 + ((ends[rank] ?? 0) - weight / 2) * step]));
+    .sort((a, b) => a.bearing - b.bearing);
+  const cumulativeWeights = cumsum(sorted, ({ weight }) => weight);
+  const step = (2 * Math.PI - LABEL_WEDGE) / (cumulativeWeights.at(-1) ?? 1);
+  return new Map(
+    sorted.map(({ id, weight }, rank) => [id, LABEL_WEDGE / 2 + ((cumulativeWeights[rank] ?? 0) - weight / 2) * step]),
+  );
 }
 
-/** `best` are the correct results. Both replicas share one target, so an item has the same place in both pictures. */
-export function createTarget(items: readonly MappedItem[], best: readonly PathNode[]): Target {
-  const radiusOf = createRadiusScale(items, best);
-  const angles = spreadAngles(items, best);
+/** `bestNodes` are the correct results. Both replicas share one target, so an item has the same place in both pictures. */
+export function createTarget(items: readonly MappedItem[], bestNodes: readonly PathNode[]): Target {
+  const radiusOf = createRadiusScale(items, bestNodes);
+  const angles = spreadAngles(items, bestNodes);
   const lowest = Math.min(1, min(items, ({ score }) => score) ?? 0);
   return {
     // The map may never have seen a deleted item whose node is still in the index.
@@ -115,10 +119,10 @@ const SPIRAL_STEP = Math.PI / 36;
  */
 export function traceSpiral(from: PolarPoint, to: PolarPoint): readonly PolarPoint[] {
   const difference = to.angle - from.angle;
-  const turn = difference - 2 * Math.PI * Math.round(difference / (2 * Math.PI));
-  const count = Math.max(2, Math.ceil(Math.abs(turn) / SPIRAL_STEP));
+  const angleDifference = difference - 2 * Math.PI * Math.round(difference / (2 * Math.PI));
+  const count = Math.max(2, Math.ceil(Math.abs(angleDifference) / SPIRAL_STEP));
   return range(count + 1).map((step) => ({
-    angle: from.angle + (turn * step) / count,
+    angle: from.angle + (angleDifference * step) / count,
     radius: from.radius + ((to.radius - from.radius) * step) / count,
   }));
 }
@@ -142,9 +146,9 @@ export function findRoute({ steps, found }: SearchPath): SearchRoute {
   const stops: PathStep[] = [];
   const hopsLeft = new Map<PathStep, number>();
   let step = steps.findLast(({ id, isDead }) => id === found[0] && !isDead) ?? steps.at(-1);
-  for (let later: PathStep | undefined; step !== undefined; [later, step] = [step, steps[step.from ?? -1]]) {
+  for (let laterStep: PathStep | undefined; step !== undefined; [laterStep, step] = [step, steps[step.from ?? -1]]) {
     // Changing the layer is no hop, because the search stays at its node.
-    if (step.layer === later?.layer || later === undefined) stops.unshift(step);
+    if (step.layer === laterStep?.layer || laterStep === undefined) stops.unshift(step);
     hopsLeft.set(step, stops.length - 1);
   }
   const links = steps.flatMap((from) =>
@@ -156,27 +160,29 @@ export function findRoute({ steps, found }: SearchPath): SearchRoute {
 const LABEL_DIRECTIONS = 16;
 
 /**
- * Places a label right beside its point, inside `bounds`, where it covers the least of `taken`. Sizes are in pixels.
+ * Places a label right beside its point, inside `bounds`, where it covers the least of `occupiedBoxes`. Sizes are in pixels.
  * A label further away would seem to name another point.
  */
 export function placeLabelBeside(
-  at: Point,
+  point: Point,
   size: Pick<Box, "width" | "height">,
   gap: number,
   bounds: Box,
-  taken: readonly Box[],
+  occupiedBoxes: readonly Box[],
 ): Box {
   const boxes = range(LABEL_DIRECTIONS).map((step) => {
     const angle = (2 * Math.PI * step) / LABEL_DIRECTIONS;
-    const offset = (share: number, length: number): number => clampBetween(-1, 1.5 * share, 1) * (gap + length / 2);
+    const offset = (fraction: number, length: number): number =>
+      clampBetween(-1, 1.5 * fraction, 1) * (gap + length / 2);
     return boxCentredAt(
-      { x: at.x + offset(Math.cos(angle), size.width), y: at.y + offset(Math.sin(angle), size.height) },
+      { x: point.x + offset(Math.cos(angle), size.width), y: point.y + offset(Math.sin(angle), size.height) },
       size,
     );
   });
-  const outside = (box: Box): number => box.width * box.height - overlapArea(box, bounds);
+  const areaOutside = (box: Box): number => box.width * box.height - overlapArea(box, bounds);
   return (
-    least(boxes, (box) => Math.round(4 * outside(box) + sum(taken, (other) => overlapArea(box, other)))) ??
-    boxCentredAt(at, size)
+    least(boxes, (box) =>
+      Math.round(4 * areaOutside(box) + sum(occupiedBoxes, (occupied) => overlapArea(box, occupied))),
+    ) ?? boxCentredAt(point, size)
   );
 }

@@ -28,9 +28,9 @@ export interface VectorBars {
 export function chooseDimensions(query: Float32Array): readonly number[] {
   return Array.from(query, (value, dimension) => ({ value, dimension }))
     .filter(({ value }) => value !== 0 || query.length <= MAX_BARS)
-    .sort((one, other) => Math.abs(other.value) - Math.abs(one.value))
+    .sort((a, b) => Math.abs(b.value) - Math.abs(a.value))
     .slice(0, MAX_BARS)
-    .sort((one, other) => other.value - one.value)
+    .sort((a, b) => b.value - a.value)
     .map(({ dimension }) => dimension);
 }
 

@@ -13,7 +13,7 @@ export const GLYPH_RADIUS_RATIO = 0.375;
 export const ROW_BLEED_PX = 12;
 
 /** Free space in CSS pixels between a glyph and a message that starts or ends there, or passes over it. */
-const GAP = 3;
+const GLYPH_GAP_PX = 3;
 const ARC_CLEARANCE = 9;
 
 /** Initial direction of a message that arcs over another replica: up, and slightly towards its destination. */
@@ -38,9 +38,9 @@ export function shardCellSize({ size, columnCount }: Pick<ShardRowLayout, "size"
 function partitionCrossing({ sides }: ShardRowLayout, from: number, to: number): number | undefined {
   if (sides[from] === sides[to]) return undefined;
   const step = Math.sign(to - from);
-  let at = from;
-  while (sides[at + step] === sides[from]) at += step;
-  return (Math.abs(at - from) + 0.5) / Math.abs(to - from);
+  let position = from;
+  while (sides[position + step] === sides[from]) position += step;
+  return (Math.abs(position - from) + 0.5) / Math.abs(to - from);
 }
 
 /**
@@ -56,19 +56,22 @@ export function routeInShardRow(row: ShardRowLayout, from: ReplicaId, to: Replic
     y: size.height / 2,
     radius,
   });
-  const [one, other] = [discAt(start), discAt(end)];
-  const forth = Math.sign(end - start);
-  const wallAt = partitionCrossing(row, start, end);
+  const [startDisc, endDisc] = [discAt(start), discAt(end)];
+  const sign = Math.sign(end - start);
+  const partitionFraction = partitionCrossing(row, start, end);
   const isFree = !columns.some((column) => (column - start) * (column - end) < 0);
   if (isFree) {
-    const reach = radius + GAP;
-    const [a, b] = [movePoint(one, { x: forth, y: 0 }, reach), movePoint(other, { x: -forth, y: 0 }, reach)];
-    return { a, b, control: undefined, wallAt };
+    const outerRadius = radius + GLYPH_GAP_PX;
+    const [a, b] = [
+      movePoint(startDisc, { x: sign, y: 0 }, outerRadius),
+      movePoint(endDisc, { x: -sign, y: 0 }, outerRadius),
+    ];
+    return { a, b, control: undefined, wallAt: partitionFraction };
   }
-  const a = movePoint(one, { x: forth * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GAP);
-  const b = movePoint(other, { x: -forth * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GAP);
+  const a = movePoint(startDisc, { x: sign * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GLYPH_GAP_PX);
+  const b = movePoint(endDisc, { x: -sign * ARC_START_DIRECTION.x, y: ARC_START_DIRECTION.y }, radius + GLYPH_GAP_PX);
   // The highest point of the curve is half way between its ends and its control point.
   const top = size.height / 2 - radius - ARC_CLEARANCE;
   const control = { x: (a.x + b.x) / 2, y: 2 * top - a.y };
-  return { a, b, control, wallAt };
+  return { a, b, control, wallAt: partitionFraction };
 }

@@ -23,12 +23,12 @@ const OWNER_MARGIN = 12;
 
 /** Returns the nearest and highest places first, all on the glyph's side of any partition. They may be occupied. */
 export function listBadgeCandidates(glyph: Circle, size: StageSize, { discs, walls }: Obstacles): readonly Box[] {
-  const others = discs.filter(({ x, y }) => x !== glyph.x || y !== glyph.y);
+  const otherDiscs = discs.filter(({ x, y }) => x !== glyph.x || y !== glyph.y);
   const measureGap = (disc: Circle, box: Box): number => distanceToBox(disc, box) - disc.radius;
   // Near an axis, the badge slides along its edge. Elsewhere, its corner faces the glyph.
-  const computeOffset = (share: number, gap: number, length: number): number =>
-    share * (glyph.radius + gap) + (clampBetween(-1, 2 * share, 1) * length) / 2;
-  const around = GLYPH_GAPS.flatMap((gap) =>
+  const computeOffset = (fraction: number, gap: number, length: number): number =>
+    fraction * (glyph.radius + gap) + (clampBetween(-1, 2 * fraction, 1) * length) / 2;
+  const surroundingBoxes = GLYPH_GAPS.flatMap((gap) =>
     ANGLES.map((angle) => {
       const x = glyph.x + computeOffset(Math.sin(angle), gap, size.width);
       const y = glyph.y - computeOffset(Math.cos(angle), gap, size.height);
@@ -36,12 +36,12 @@ export function listBadgeCandidates(glyph: Circle, size: StageSize, { discs, wal
     }),
   );
   const top = glyph.y - glyph.radius - TOP_GAP - size.height / 2;
-  const squeezed = TOP_SHIFTS.map((share) => boxCentredAt({ x: glyph.x + share * size.width, y: top }, size));
-  return [...around, ...squeezed].filter((box) => {
-    const way = { a: glyph, b: centreOf(box) };
+  const topBoxes = TOP_SHIFTS.map((fraction) => boxCentredAt({ x: glyph.x + fraction * size.width, y: top }, size));
+  return [...surroundingBoxes, ...topBoxes].filter((box) => {
+    const sightLine = { a: glyph, b: centreOf(box) };
     return (
-      others.every((other) => measureGap(other, box) > 2 * measureGap(glyph, box) + OWNER_MARGIN) &&
-      !walls.some((wall) => segmentsCross(wall, way))
+      otherDiscs.every((circle) => measureGap(circle, box) > 2 * measureGap(glyph, box) + OWNER_MARGIN) &&
+      !walls.some((line) => segmentsCross(line, sightLine))
     );
   });
 }

@@ -20,43 +20,43 @@ const SPARSE_ROW_COUNT = (CLIENT_COLUMNS_THRESHOLD - 1) / 2;
 
 type ClientAssignments = readonly { readonly clientId: ClientId; readonly owner: ReplicaPosition }[];
 
-function columnAt(size: StageSize, isLeft: boolean): number {
+function columnX(size: StageSize, isLeft: boolean): number {
   return (isLeft ? 0 : size.width - CLIENT_COLUMN_WIDTH) + (CLIENT_COLUMN_WIDTH - CLIENT_WIDTH) / 2;
 }
 
 /** Gives each client the free row nearest its replica, so that most partition lines leave both on the same side. */
-function placeNearReplicas(size: StageSize, seats: ClientAssignments): readonly ClientPlacement[] {
+function placeNearReplicas(size: StageSize, assignments: ClientAssignments): readonly ClientPlacement[] {
   const step = size.height / SPARSE_ROW_COUNT;
   const height = ROW_FILL_RATIO * Math.min(MAX_ROW_HEIGHT, step);
-  const free = [true, false].flatMap((isLeft) =>
+  const freeSlots = [true, false].flatMap((isLeft) =>
     Array.from({ length: SPARSE_ROW_COUNT }, (_, row) => ({
-      x: columnAt(size, isLeft),
+      x: columnX(size, isLeft),
       y: (row + 0.5) * step - height / 2,
       width: CLIENT_WIDTH,
       height,
     })),
   );
-  return seats.map((seat) => {
-    free.sort((a, b) => distanceToBox(seat.owner, a) - distanceToBox(seat.owner, b));
-    return { ...seat, pill: present(free.shift(), "a place in a column"), label: undefined };
+  return assignments.map((assignment) => {
+    freeSlots.sort((a, b) => distanceToBox(assignment.owner, a) - distanceToBox(assignment.owner, b));
+    return { ...assignment, pill: present(freeSlots.shift(), "a place in a column"), label: undefined };
   });
 }
 
-/** Returns the client positions in the order of `seats`. */
-export function placeInColumns(size: StageSize, seats: ClientAssignments): readonly ClientPlacement[] {
-  if (seats.length < CLIENT_COLUMNS_THRESHOLD) return placeNearReplicas(size, seats);
+/** Returns the client positions in the order of `assignments`. */
+export function placeInColumns(size: StageSize, assignments: ClientAssignments): readonly ClientPlacement[] {
+  if (assignments.length < CLIENT_COLUMNS_THRESHOLD) return placeNearReplicas(size, assignments);
   // Clients are sorted by the position of their replica and split in half, so that both columns are equally long.
-  const across = seats.toSorted((a, b) => a.owner.x - b.owner.x);
-  const half = Math.ceil(seats.length / 2);
-  const [left, right] = [across.slice(0, half), across.slice(half)].map((column) =>
+  const sortedByX = assignments.toSorted((a, b) => a.owner.x - b.owner.x);
+  const leftCount = Math.ceil(assignments.length / 2);
+  const [left, right] = [sortedByX.slice(0, leftCount), sortedByX.slice(leftCount)].map((column) =>
     column.toSorted((a, b) => a.owner.y - b.owner.y),
   );
-  const step = Math.min(MAX_ROW_HEIGHT, size.height / (half + 0.5));
-  return seats.map((seat) => {
-    const isLeft = left?.includes(seat) === true;
+  const step = Math.min(MAX_ROW_HEIGHT, size.height / (leftCount + 0.5));
+  return assignments.map((assignment) => {
+    const isLeft = left?.includes(assignment) === true;
     const column = (isLeft ? left : right) ?? [];
-    const x = columnAt(size, isLeft);
-    const y = size.height / 2 + step * (column.indexOf(seat) - column.length / 2);
-    return { ...seat, pill: { x, y, width: CLIENT_WIDTH, height: ROW_FILL_RATIO * step }, label: undefined };
+    const x = columnX(size, isLeft);
+    const y = size.height / 2 + step * (column.indexOf(assignment) - column.length / 2);
+    return { ...assignment, pill: { x, y, width: CLIENT_WIDTH, height: ROW_FILL_RATIO * step }, label: undefined };
   });
 }

@@ -75,18 +75,28 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
   const { ring, scope = "all" } = members;
   const largest = STAGE_SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
   let best: { readonly fit: StageFit; readonly worth: number } | undefined;
-  for (const plan of listLayoutCandidates(members)) {
+  for (const candidate of listLayoutCandidates(members)) {
     // Binary search over steps down from the largest scale. The first probe usually settles it: the best plan fits at
     // full scale, and other plans do not fit even at the smallest scale that could win.
-    const least = Math.max(plan.form.least, (1.001 * (best?.worth ?? 0)) / plan.worth);
-    let tooLarge = -1;
-    let fitting = Math.floor(Math.log(least / largest) / Math.log(SCALE_STEP)) + 1;
-    const first = best === undefined ? 0 : fitting - 1;
-    for (let step = first; tooLarge < step && step < fitting; step = Math.floor((tooLarge + fitting) / 2)) {
+    const minScale = Math.max(candidate.form.least, (1.001 * (best?.worth ?? 0)) / candidate.worth);
+    let tooLargeStep = -1;
+    let fittingStep = Math.floor(Math.log(minScale / largest) / Math.log(SCALE_STEP)) + 1;
+    const first = best === undefined ? 0 : fittingStep - 1;
+    for (
+      let step = first;
+      tooLargeStep < step && step < fittingStep;
+      step = Math.floor((tooLargeStep + fittingStep) / 2)
+    ) {
       const scale = largest * SCALE_STEP ** step;
-      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale, members.showsIndex), placers);
-      if (found === undefined) tooLarge = step;
-      else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
+      const fit = tryCandidate(
+        size,
+        members,
+        candidate,
+        stageSizes(scope, candidate.form, scale, members.showsIndex),
+        placers,
+      );
+      if (fit === undefined) tooLargeStep = step;
+      else [fittingStep, best] = [step, { fit, worth: scale * candidate.worth }];
     }
   }
   if (best === undefined && placers.framer) return findBestFit(size, members, { ...placers, framer: undefined });
@@ -95,7 +105,7 @@ export function findBestFit(size: StageSize, members: StageMembers, placers: Pla
 }
 
 /** Places every element at these sizes. Returns undefined if one does not fit. */
-function tryPlan(
+function tryCandidate(
   size: StageSize,
   members: StageMembers,
   { shape, seating, spacing }: LayoutCandidate,
@@ -105,24 +115,24 @@ function tryPlan(
   const { controller } = members;
   const field = usableArea(size, sizes, seating, controller?.reservedHeight);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
-  const mayShift =
+  const mayShiftSideways =
     seating === "beside" && !ringIn && members.ring.length === SMALL_CLUSTER_SIZE && sizes.textSize === LARGE_TEXT_SIZE;
-  const inners = innerFields(field, sizes, shape, seating, mayShift);
+  const innerAreas = innerFields(field, sizes, shape, seating, mayShiftSideways);
   const figures: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
-      ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, inners) ?? [])]
-      : inners.flatMap((inner) => placeRingOrRow(inner, field, shape, sizes, members, ringIn));
+      ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, innerAreas) ?? [])]
+      : innerAreas.flatMap((innerArea) => placeRingOrRow(innerArea, field, shape, sizes, members, ringIn));
   // In a compact layout, prefer a larger region map to wider margins.
   if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
   for (const { stands, mapScale } of figures) {
     const links = linesBetween(stands);
     // On a region map, there are too few places for cards to avoid the controller's links as well.
     const controllerLinks = controller && shape === "ring" ? stands.map((b) => ({ a: centreOf(controller), b })) : [];
-    const bare = {
+    const replicasOnly = {
       controller,
       controllerLinks,
       field,
-      axisX: mayShift ? centreOf(boundsOf(stands)).x : undefined,
+      axisX: mayShiftSideways ? centreOf(boundsOf(stands)).x : undefined,
       sizes,
       stands,
       links,
@@ -135,25 +145,33 @@ function tryPlan(
       mapScale,
       allows: framer?.allows,
     };
-    const carded = withCards({ ...bare, isUneven: ringIn !== undefined });
-    if (carded === undefined) continue;
+    const fitWithCards = withCards({ ...replicasOnly, isUneven: ringIn !== undefined });
+    if (fitWithCards === undefined) continue;
     // On a region map, cards may block the only position left for a client. If so, place the clients first.
-    const shopsFirst = () => {
-      const seated = shape === "map" ? withClients(bare, members) : undefined;
-      return seated && withCards(seated);
+    const placeClientsFirst = () => {
+      const fitWithClients = shape === "map" ? withClients(replicasOnly, members) : undefined;
+      return fitWithClients && withCards(fitWithClients);
     };
-    const whole = seating === "columns" || seating === "none" ? carded : (withClients(carded, members) ?? shopsFirst());
-    const framed = whole && framer ? framer.finish(whole) : whole;
-    if (framed !== undefined) return framed;
+    const completeFit =
+      seating === "columns" || seating === "none"
+        ? fitWithCards
+        : (withClients(fitWithCards, members) ?? placeClientsFirst());
+    const framedFit = completeFit && framer ? framer.finish(completeFit) : completeFit;
+    if (framedFit !== undefined) return framedFit;
   }
   return undefined;
 }
 
 /** The stage minus its margin, a strip at the top and the client columns. */
-function usableArea({ width, height }: StageSize, { scale }: StageSizes, seating: ClientArrangement, top = 0): Box {
+function usableArea(
+  { width, height }: StageSize,
+  { scale }: StageSizes,
+  clientArrangement: ClientArrangement,
+  top = 0,
+): Box {
   const margin = Math.max(3, 10 * scale ** 2);
-  const side = seating === "columns" ? CLIENT_COLUMN_WIDTH + margin : margin;
-  return { x: side, y: top + margin, width: width - 2 * side, height: height - top - 2 * margin };
+  const sideMargin = clientArrangement === "columns" ? CLIENT_COLUMN_WIDTH + margin : margin;
+  return { x: sideMargin, y: top + margin, width: width - 2 * sideMargin, height: height - top - 2 * margin };
 }
 
 /** Candidate bounding boxes for the replica centres, with the most generous margins first. */
@@ -161,31 +179,35 @@ function innerFields(
   field: Box,
   sizes: StageSizes,
   shape: StageShape,
-  seating: ClientArrangement,
-  mayShift: boolean,
+  clientArrangement: ClientArrangement,
+  mayShiftSideways: boolean,
 ): readonly Box[] {
   const { reach, card, cardGap, pill, detail, isTerse, clientLabel } = sizes;
-  const shop = reach + Math.max(clientLinkLength(sizes) + pill.width, clientLabel ? clientLabel.width + cardGap : 0);
-  const beside = reach + cardGap + card.width;
-  const stacked = reach + cardGap + card.height;
-  const wide = [Math.max(shop, beside), shop];
+  const clientMargin =
+    reach + Math.max(clientLinkLength(sizes) + pill.width, clientLabel ? clientLabel.width + cardGap : 0);
+  const sideCardMargin = reach + cardGap + card.width;
+  const stackedCardMargin = reach + cardGap + card.height;
+  const wideMargins = [Math.max(clientMargin, sideCardMargin), clientMargin];
   // A phone's stage has no margin of its own.
   const edge = isTerse && sizes.backlogLines === 2 ? 8 : 0;
   // A slimmer ring keeps its links clear of the narrow cards below its outermost replicas.
-  const slim = sizes.isNarrow ? [(reach + card.width) / 2] : [];
-  const narrow = [beside, reach + card.width / 2, ...slim, Math.max(reach, card.width / 2), reach].map((side) =>
-    Math.max(side, reach + edge),
+  const slimMargins = sizes.isNarrow ? [(reach + card.width) / 2] : [];
+  const narrow = [sideCardMargin, reach + card.width / 2, ...slimMargins, Math.max(reach, card.width / 2), reach].map(
+    (margin) => Math.max(margin, reach + edge),
   );
-  const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
+  const sides = new Set(
+    clientArrangement === "beside" ? wideMargins : shape === "ring" ? narrow : [...wideMargins, ...narrow],
+  );
   // Reserve space below a plain card for a note on lost writes.
-  const spare = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];
-  const below = [...spare, 0].map((more) => [reach, stacked + more] as const);
+  const extraHeights = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];
+  const cardBelowMargins = [...extraHeights, 0].map((extraHeight) => [reach, stackedCardMargin + extraHeight] as const);
   // A full card is tall, so it fits better beside its glyph.
-  const usual = detail === "full" ? [[reach, reach] as const, ...below] : [...below, [reach, reach] as const];
-  const ends = [
-    ...usual,
-    [stacked, stacked] as const,
-    [reach + clientLinkLength(sizes) + pill.height, stacked] as const,
+  const usualMargins =
+    detail === "full" ? [[reach, reach] as const, ...cardBelowMargins] : [...cardBelowMargins, [reach, reach] as const];
+  const verticalMargins = [
+    ...usualMargins,
+    [stackedCardMargin, stackedCardMargin] as const,
+    [reach + clientLinkLength(sizes) + pill.height, stackedCardMargin] as const,
   ];
   const inset = (left: number, right: number, top: number, bottom: number): Box => ({
     x: field.x + left + 1,
@@ -194,74 +216,77 @@ function innerFields(
     height: field.height - top - bottom - 2,
   });
   // If cards do not fit on both sides, the ring shifts to fit them on the right, where the clients need space too.
-  const shifted = mayShift ? [inset(card.width + cardGap, beside, reach, reach + pill.height)] : [];
+  const shiftedAreas = mayShiftSideways
+    ? [inset(card.width + cardGap, sideCardMargin, reach, reach + pill.height)]
+    : [];
   return [...sides]
-    .flatMap((side) => [
-      ...ends.map(([top, bottom]) => inset(side, side, top, bottom)),
-      ...(side === beside ? shifted : []),
+    .flatMap((margin) => [
+      ...verticalMargins.map(([top, bottom]) => inset(margin, margin, top, bottom)),
+      ...(margin === sideCardMargin ? shiftedAreas : []),
     ])
     .filter(({ width, height }) => width >= 0 && height >= 0);
 }
 
 /** Places the replicas on a ring or in a row, sorted by id. Returns an empty list if their links do not fit. */
 function placeRingOrRow(
-  inner: Box,
+  innerArea: Box,
   field: Box,
   shape: StageShape,
   sizes: StageSizes,
   { ring }: StageMembers,
-  ringIn: RingPlacer | undefined,
+  placeRing: RingPlacer | undefined,
 ) {
   // On a short stage, flattening the ring makes the links longer.
   const widest = Math.max(1.35, (0.8 * field.width) / field.height);
   const isRing = shape === "ring";
-  const places = isRing
-    ? (ringIn?.(inner) ?? placeOnRing(inner, ring.length, widest))
-    : placePairInRow(inner, 400 * sizes.scale);
-  if (!hasRoomForLinks(places, sizes, isRing)) return [];
-  const stands = ring.map(
-    (replicaId, slot): ReplicaPosition => ({ replicaId, ...present(places[slot], "a place on the ring") }),
+  const points = isRing
+    ? (placeRing?.(innerArea) ?? placeOnRing(innerArea, ring.length, widest))
+    : placePairInRow(innerArea, 400 * sizes.scale);
+  if (!hasRoomForLinks(points, sizes, isRing)) return [];
+  const positions = ring.map(
+    (replicaId, index): ReplicaPosition => ({ replicaId, ...present(points[index], "a place on the ring") }),
   );
-  return [{ stands: stands.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
+  return [{ stands: positions.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
 }
 
 /** Whether links are long enough to follow a message, and a partition line fits between the glyphs and links. */
 function hasRoomForLinks(
-  places: readonly Point[],
+  points: readonly Point[],
   { reach, scale, air, isTerse, isNarrow }: StageSizes,
   isRing: boolean,
 ): boolean {
-  const few = isNarrow ? MIN_LINK_LENGTH.narrow : MIN_LINK_LENGTH.few;
+  const smallClusterLength = isNarrow ? MIN_LINK_LENGTH.narrow : MIN_LINK_LENGTH.few;
   const shortest =
-    2 * reach + Math.max(2 * air, scale * (places.length <= SMALL_CLUSTER_SIZE ? few : MIN_LINK_LENGTH.many));
+    2 * reach +
+    Math.max(2 * air, scale * (points.length <= SMALL_CLUSTER_SIZE ? smallClusterLength : MIN_LINK_LENGTH.many));
   // In a compact layout, the link between a replica's two neighbours may curve around it.
-  const clear = isTerse && places.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
-  return places.every((place, slot) => {
-    const [a = place, b = place] = [places.at(slot - 1), places[(slot + 1) % places.length]];
-    if (a === place) return true;
-    return distance(a, place) >= shortest && (!isRing || distanceToSegment(place, { a, b }) >= clear);
+  const clearance = isTerse && points.length > SMALL_CLUSTER_SIZE ? 0.7 * reach : reach + air;
+  return points.every((point, index) => {
+    const [a = point, b = point] = [points.at(index - 1), points[(index + 1) % points.length]];
+    if (a === point) return true;
+    return distance(a, point) >= shortest && (!isRing || distanceToSegment(point, { a, b }) >= clearance);
   });
 }
 
 /** Places the cards without moving replicas or clients. Returns undefined if a card does not fit. */
 function withCards(from: StageFit): StageFit | undefined {
   const cards: CardPlacement[] = [];
-  const placed = { ...from, cards };
-  for (const stand of from.stands) {
-    const card = placeCard(stand, from.sizes.card, placed);
+  const arrangement = { ...from, cards };
+  for (const position of from.stands) {
+    const card = placeCard(position, from.sizes.card, arrangement);
     if (card === undefined) return undefined;
     cards.push(card);
   }
-  return placed;
+  return arrangement;
 }
 
 function withClients(from: StageFit, { clients }: StageMembers): StageFit | undefined {
-  const shops: ClientPlacement[] = [];
-  const placed = { ...from, shops };
+  const clientPlacements: ClientPlacement[] = [];
+  const arrangement = { ...from, shops: clientPlacements };
   for (const { clientId, home } of clients) {
-    const shop = placeClient(clientId, findReplicaPosition(home, from), placed);
-    if (shop === undefined) return undefined;
-    shops.push(shop);
+    const placement = placeClient(clientId, findReplicaPosition(home, from), arrangement);
+    if (placement === undefined) return undefined;
+    clientPlacements.push(placement);
   }
-  return placed;
+  return arrangement;
 }

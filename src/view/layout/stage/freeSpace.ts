@@ -23,18 +23,18 @@ export interface Obstacles {
 const LABEL_MARGIN = 2;
 const PARTITION_MARGIN = 9;
 
-export function withBoxes(taken: Obstacles, boxes: readonly (Box | undefined)[]): Obstacles {
-  return { ...taken, boxes: [...taken.boxes, ...boxes.filter((box) => box !== undefined)] };
+export function withBoxes(obstacles: Obstacles, boxes: readonly (Box | undefined)[]): Obstacles {
+  return { ...obstacles, boxes: [...obstacles.boxes, ...boxes.filter((box) => box !== undefined)] };
 }
 
 /** True when a label in this box is on the stage, and covers nothing but links. */
 export function isBoxFree(box: Box, { size, discs, boxes, walls }: Obstacles): boolean {
-  const wide = inflateBox(box, PARTITION_MARGIN);
+  const paddedBox = inflateBox(box, PARTITION_MARGIN);
   return (
     encloses({ x: 0, y: 0, width: size.width, height: size.height }, inflateBox(box, LABEL_MARGIN)) &&
     discs.every((disc) => distanceToBox(disc, box) >= disc.radius + LABEL_MARGIN) &&
-    boxes.every((other) => gapBetween(other, box) >= LABEL_MARGIN) &&
-    walls.every((wall) => !segmentIntersectsBox(wall, wide))
+    boxes.every((otherBox) => gapBetween(otherBox, box) >= LABEL_MARGIN) &&
+    walls.every((line) => !segmentIntersectsBox(line, paddedBox))
   );
 }
 
@@ -43,12 +43,15 @@ export function countLinksUnder(box: Box, { links }: Obstacles): number {
 }
 
 /** Returns the free box that covers the fewest links, if any. Earlier boxes win ties. */
-export function findBestFreeBox<Place extends Box>(boxes: readonly Place[], taken: Obstacles): Place | undefined {
-  let [best, fewest]: [Place | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
+export function findBestFreeBox<Candidate extends Box>(
+  boxes: readonly Candidate[],
+  obstacles: Obstacles,
+): Candidate | undefined {
+  let [bestBox, fewest]: [Candidate | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
   for (const box of boxes) {
-    const covered = isBoxFree(box, taken) ? countLinksUnder(box, taken) : fewest;
-    if (covered < fewest) [best, fewest] = [box, covered];
+    const coveredLinkCount = isBoxFree(box, obstacles) ? countLinksUnder(box, obstacles) : fewest;
+    if (coveredLinkCount < fewest) [bestBox, fewest] = [box, coveredLinkCount];
     if (fewest === 0) break;
   }
-  return best;
+  return bestBox;
 }

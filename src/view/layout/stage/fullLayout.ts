@@ -21,7 +21,7 @@ import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
 import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./stageLayout.ts";
 import { MIN_DIGIT_WIDTH, type StageSize } from "./stageSizes.ts";
 
-const STEPS: LazyLayoutSteps = {
+const LAZY_STEPS: LazyLayoutSteps = {
   withFarLinks: withDistantLinks,
   wallBetween: computePartitionBoundary,
   findAskedReplica,
@@ -31,35 +31,43 @@ const STEPS: LazyLayoutSteps = {
   placeFaultBadge,
 };
 
-export function computeFullLayout(size: StageSize, cast: StageInput): StageLayout {
-  const members = layOutMembers(size, cast);
-  const { inSync, countdowns = [], loser, readsLogs } = cast;
+export function computeFullLayout(size: StageSize, input: StageInput): StageLayout {
+  const members = layOutMembers(size, input);
+  const { inSync, countdowns = [], loser, readsLogs } = input;
   const layout = inSync === undefined ? members : withInSyncOutline(withCountdowns(members, countdowns), inSync);
   const { sizes } = layout;
-  const cellDigits = sizes.cellDigits || (readsLogs === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
-  return withSpareClientLabels(withLossNote({ ...layout, sizes: { ...sizes, cellDigits } }, loser));
+  const showsCellDigits = sizes.cellDigits || (readsLogs === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
+  return withSpareClientLabels(withLossNote({ ...layout, sizes: { ...sizes, cellDigits: showsCellDigits } }, loser));
 }
 
-function layOutMembers(size: StageSize, cast: StageInput): StageLayout {
-  const filled = fillReservedPlaces(cast);
-  const input = filled === undefined ? cast : withAnnouncedSides(cast);
-  const fit = filled === undefined ? fitMembers(size, cast) : vacateUnusedPlaces(fitStretchedRing(size, filled), cast);
-  const resting = {
+function layOutMembers(size: StageSize, stageInput: StageInput): StageLayout {
+  const filledInput = fillReservedPlaces(stageInput);
+  const input = filledInput === undefined ? stageInput : withAnnouncedSides(stageInput);
+  const fit =
+    filledInput === undefined
+      ? fitMembers(size, stageInput)
+      : vacateUnusedPlaces(fitStretchedRing(size, filledInput), stageInput);
+  const restingFit = {
     ...fit,
     shops: placeClientsForPartition(size, fit, input),
     links: [...fit.links, ...listNonVoterLinks(fit, input)],
   };
-  const layout = computeStageLayout(size, input, withDraggedReplica(size, filled ?? cast, resting), STEPS);
-  if (filled === undefined) return layout;
-  const outlines = layout.replicas.filter(({ replicaId }) => cast.reserved?.announced.includes(replicaId));
+  const layout = computeStageLayout(
+    size,
+    input,
+    withDraggedReplica(size, filledInput ?? stageInput, restingFit),
+    LAZY_STEPS,
+  );
+  if (filledInput === undefined) return layout;
+  const outlines = layout.replicas.filter(({ replicaId }) => stageInput.reserved?.announced.includes(replicaId));
   return { ...layout, outlines, replicas: layout.replicas.filter((replica) => !outlines.includes(replica)) };
 }
 
 let lastFit: { readonly key: string; readonly fit: StageFit } | undefined;
 
 /** Places the voters and non-voters. This is the slowest step, and it does not depend on faults or on the leader. */
-function fitMembers(size: StageSize, cast: StageInput): StageFit {
-  const key = `${membersKey(size, cast)} ${nonVotersKey(cast)}`;
-  if (lastFit?.key !== key) lastFit = { key, fit: withNonVoters(size, cast, fitStretchedRing(size, cast)) };
+function fitMembers(size: StageSize, input: StageInput): StageFit {
+  const key = `${membersKey(size, input)} ${nonVotersKey(input)}`;
+  if (lastFit?.key !== key) lastFit = { key, fit: withNonVoters(size, input, fitStretchedRing(size, input)) };
   return lastFit.fit;
 }

@@ -104,43 +104,52 @@ function outwardDirection({ x }: Point, { field, axisX }: Pick<StageArrangement,
 
 /**
  * Lists positions for a box around a glyph, best first: below, beside, above, and outwards before inwards. Below and
- * above, the first `lead` units of the box (the log, without its label) are centred on the glyph.
+ * above, the first `anchorWidth` units of the box (the log, without its label) are centred on the glyph.
  */
 export function candidateBoxesAround(
-  at: Point,
+  centre: Point,
   { width, height }: StageSize,
   { field, axisX, sizes: { reach, cardGap } }: Pick<StageArrangement, "field" | "axisX" | "sizes">,
-  lead = width,
+  anchorWidth = width,
 ): readonly AnchoredBox[] {
-  const away = reach + cardGap;
-  const out = outwardDirection(at, { field, axisX });
-  const from = (way: number, near: number) =>
-    way > 0 ? ({ x: at.x + near, align: "start" } as const) : ({ x: at.x - near - width, align: "end" } as const);
-  const centred = { x: at.x - lead / 2, align: lead < width ? "start" : "middle" } as const;
-  const stacked = (side: AnchoredBox["side"], ways: readonly Pick<AnchoredBox, "x" | "align">[], far: number) =>
-    ways.map(({ x, align }): AnchoredBox => {
-      const y = side === "below" ? at.y + far : at.y - far - height;
+  const offset = reach + cardGap;
+  const outwardSign = outwardDirection(centre, { field, axisX });
+  const from = (variant: number, inset: number) =>
+    variant > 0
+      ? ({ x: centre.x + inset, align: "start" } as const)
+      : ({ x: centre.x - inset - width, align: "end" } as const);
+  const centred = { x: centre.x - anchorWidth / 2, align: anchorWidth < width ? "start" : "middle" } as const;
+  const stackedBoxes = (
+    side: AnchoredBox["side"],
+    alignments: readonly Pick<AnchoredBox, "x" | "align">[],
+    offsetY: number,
+  ) =>
+    alignments.map(({ x, align }): AnchoredBox => {
+      const y = side === "below" ? centre.y + offsetY : centre.y - offsetY - height;
       return { x: clampBetween(field.x, x, field.x + field.width - width), y, width, height, side, align };
     });
-  const [straight, corner] = [[centred, from(out, -reach / 2), from(out, 0)], [from(out, away * Math.SQRT1_2)]];
+  const [straightAlignments, corner] = [
+    [centred, from(outwardSign, -reach / 2), from(outwardSign, 0)],
+    [from(outwardSign, offset * Math.SQRT1_2)],
+  ];
   // Offset a short card vertically, so that a client's link can run straight outwards.
   const levels =
     height < 1.2 * reach
       ? [SAME_REPLICA_GAP + 2, -height / 2, -height - SAME_REPLICA_GAP - 2]
       : [-height / 2, -reach, reach - height];
-  const beside = (way: number) =>
+  const besideBoxes = (direction: number) =>
     levels.map((level): AnchoredBox => {
-      const y = clampBetween(field.y, at.y + level, field.y + field.height - height);
-      const { x, align } = from(way, away);
+      const y = clampBetween(field.y, centre.y + level, field.y + field.height - height);
+      const { x, align } = from(direction, offset);
       return { x, y, width, height, side: "beside", align };
     });
   return [
-    ...stacked("below", straight, away),
-    ...beside(out),
-    ...stacked("below", corner, away * Math.SQRT1_2),
-    ...stacked("above", straight, away),
-    ...stacked("above", corner, away * Math.SQRT1_2),
-    ...beside(-out),
+    ...stackedBoxes("below", straightAlignments, offset),
+    ...besideBoxes(outwardSign),
+    ...stackedBoxes("below", corner, offset * Math.SQRT1_2),
+    ...stackedBoxes("above", straightAlignments, offset),
+    ...stackedBoxes("above", corner, offset * Math.SQRT1_2),
+    ...besideBoxes(-outwardSign),
   ];
 }
 
@@ -157,19 +166,19 @@ export function clientBoxes({ pill, label }: Pick<ClientPlacement, "pill" | "lab
 /** Whether `box` is free for an element of `owner`. With `isOnLinks`, the owner's own links may run under it. */
 function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangement, isOnLinks: boolean): boolean {
   const { field, sizes, stands, links, cards, shops } = arrangement;
-  const marginTo = (other: ReplicaPosition) => (other === owner ? SAME_REPLICA_GAP : sizes.air);
-  const wide = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.air);
+  const marginTo = (replica: ReplicaPosition) => (replica === owner ? SAME_REPLICA_GAP : sizes.air);
+  const paddedBox = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.air);
   const isClear = (link: Segment) =>
     link.a === owner || link.b === owner
       ? isOnLinks || !segmentIntersectsBox(link, box)
-      : !segmentIntersectsBox(link, wide);
+      : !segmentIntersectsBox(link, paddedBox);
   return (
     encloses(field, box) &&
-    stands.every((stand) => distanceToBox(stand, box) >= (stand.own ?? sizes).reach + marginTo(stand)) &&
+    stands.every((position) => distanceToBox(position, box) >= (position.own ?? sizes).reach + marginTo(position)) &&
     cards.every((card) => gapBetween(card, box) >= marginTo(card.owner)) &&
     shops.every(
       (client) =>
-        clientBoxes(client).every((other) => gapBetween(other, box) >= sizes.air) &&
+        clientBoxes(client).every((otherBox) => gapBetween(otherBox, box) >= sizes.air) &&
         !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
     ) &&
     links.every(isClear) &&
@@ -181,18 +190,18 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
 /** Size of the two extra text lines of an expanded card. */
 const CARD_DETAILS_SIZE = { width: 206, height: 58 };
 
-function asCard(spot: AnchoredBox, owner: ReplicaPosition, field: Box): CardPlacement {
-  const below = spot.y + spot.height + SAME_REPLICA_GAP;
+function toCardPlacement(candidate: AnchoredBox, owner: ReplicaPosition, field: Box): CardPlacement {
+  const belowY = candidate.y + candidate.height + SAME_REPLICA_GAP;
   const y =
-    below + CARD_DETAILS_SIZE.height <= field.y + field.height
-      ? below
-      : spot.y - SAME_REPLICA_GAP - CARD_DETAILS_SIZE.height;
+    belowY + CARD_DETAILS_SIZE.height <= field.y + field.height
+      ? belowY
+      : candidate.y - SAME_REPLICA_GAP - CARD_DETAILS_SIZE.height;
   return {
-    ...spot,
+    ...candidate,
     owner,
     lower: {
       ...CARD_DETAILS_SIZE,
-      x: clampBetween(field.x, spot.x, field.x + field.width - CARD_DETAILS_SIZE.width),
+      x: clampBetween(field.x, candidate.x, field.x + field.width - CARD_DETAILS_SIZE.width),
       y,
     },
   };
@@ -207,8 +216,8 @@ export function placeCard(
   const sizes = owner.own ?? arrangement.sizes;
   const { shows, isTerse, cellWidth } = sizes;
   if (shows === "nothing")
-    return asCard({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.field);
-  const spots = candidateBoxesAround(
+    return toCardPlacement({ ...boxCentredAt(owner, size), side: "below", align: "middle" }, owner, arrangement.field);
+  const candidates = candidateBoxesAround(
     owner,
     size,
     { ...arrangement, sizes },
@@ -218,27 +227,38 @@ export function placeCard(
   // In a large ring, any card there would force a partition line to wind around it.
   const prefersBeside =
     sizes.detail === "plain" && !isTerse && arrangement.stands.length > (sizes.backlogLines === 2 ? 3 : 7);
-  const isOutwards = (spot: Box): boolean => Math.sign(spot.x - owner.x) === outwardDirection(owner, arrangement);
-  const beside = spots.filter((spot) => prefersBeside && spot.side === "beside" && isOutwards(spot));
+  const isOutwards = (candidate: Box): boolean =>
+    Math.sign(candidate.x - owner.x) === outwardDirection(owner, arrangement);
+  const outwardCandidates = candidates.filter(
+    (candidate) => prefersBeside && candidate.side === "beside" && isOutwards(candidate),
+  );
   // Between the bottom pair of five replicas, a card would hide their link and could belong to either.
-  const isAmbiguous = (spot: AnchoredBox): boolean =>
-    sizes.backlogLines === 2 && arrangement.stands.length === 5 && spot.side === "beside" && !isOutwards(spot);
-  const mayCoverLinks = (spot: AnchoredBox): boolean => (sizes.isNarrow ? spot.side === "below" : !isAmbiguous(spot));
-  const isTop =
-    arrangement.stands.length > 1 && arrangement.stands.every((other) => other === owner || other.y > owner.y);
+  const isAmbiguous = (candidate: AnchoredBox): boolean =>
+    sizes.backlogLines === 2 &&
+    arrangement.stands.length === 5 &&
+    candidate.side === "beside" &&
+    !isOutwards(candidate);
+  const mayCoverLinks = (candidate: AnchoredBox): boolean =>
+    sizes.isNarrow ? candidate.side === "below" : !isAmbiguous(candidate);
+  const isTopmost =
+    arrangement.stands.length > 1 && arrangement.stands.every((position) => position === owner || position.y > owner.y);
   // Labelled messages need the inside of the ring.
-  const isInside = (spot: AnchoredBox): boolean =>
-    spot.side === "beside"
-      ? !isOutwards(spot)
-      : spot.side === "above"
+  const isInside = (candidate: AnchoredBox): boolean =>
+    candidate.side === "beside"
+      ? !isOutwards(candidate)
+      : candidate.side === "above"
         ? owner.y > centreOf(arrangement.field).y
-        : isTop;
-  const keepsOutside = sizes.copy && sizes.clientLabel && !owner.own && arrangement.regions.length === 0;
-  const allowed = [...beside, ...spots].filter((spot) => !(keepsOutside && isInside(spot)));
+        : isTopmost;
+  const mustStayOutsideRing = sizes.copy && sizes.clientLabel && !owner.own && arrangement.regions.length === 0;
+  const allowedCandidates = [...outwardCandidates, ...candidates].filter(
+    (candidate) => !(mustStayOutsideRing && isInside(candidate)),
+  );
   const first = (isOnLinks: boolean) =>
-    allowed.find((spot) => isFreeFor(owner, spot, arrangement, isOnLinks && mayCoverLinks(spot)));
-  const spot = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
-  return spot && asCard(spot, owner, arrangement.field);
+    allowedCandidates.find((candidate) =>
+      isFreeFor(owner, candidate, arrangement, isOnLinks && mayCoverLinks(candidate)),
+    );
+  const candidate = first(false) ?? (arrangement.spacing === "tight" ? first(true) : undefined);
+  return candidate && toCardPlacement(candidate, owner, arrangement.field);
 }
 
 /** Preferred length of the link between a client and its replica. */
@@ -266,20 +286,26 @@ export function placeClient(
 ): ClientPlacement | undefined {
   const { field, sizes } = arrangement;
   const centre = centreOf(field);
-  const out = outwardDirection(owner, arrangement);
+  const outwardSign = outwardDirection(owner, arrangement);
   // A centred replica has its card on the right, so try the left side first.
   const sides =
-    Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2 ? [-1, 1] : arrangement.isUneven ? [out, -out] : [out];
-  const down = owner.y > centre.y ? 1 : -1;
-  const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((one) => one.owner === owner);
+    Math.abs(owner.x - (arrangement.axisX ?? centre.x)) <= 2
+      ? [-1, 1]
+      : arrangement.isUneven
+        ? [outwardSign, -outwardSign]
+        : [outwardSign];
+  const verticalSign = owner.y > centre.y ? 1 : -1;
+  const card = sizes.shows === "nothing" ? undefined : arrangement.cards.find((candidate) => candidate.owner === owner);
   // Beside the top replica, there is space for a link that holds a labelled message.
-  const usual = clientLinkLength(sizes) * (sizes.copy && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
-  let underCard: ClientPlacement | undefined;
+  const usualLength =
+    clientLinkLength(sizes) * (sizes.copy && !sizes.isTerse && sides.length > 1 ? LABELLED_LINK_FACTOR : 1);
+  let placementUnderCard: ClientPlacement | undefined;
   for (const { angle, length } of CLIENT_OFFSETS) {
     for (const side of sides) {
-      const heading = { x: side * Math.cos(angle), y: down * Math.sin(angle) };
-      const half = Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
-      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * usual) + half);
+      const heading = { x: side * Math.cos(angle), y: verticalSign * Math.sin(angle) };
+      const distanceToEdge =
+        Math.min(sizes.pill.width / Math.abs(heading.x), sizes.pill.height / Math.abs(heading.y)) / 2;
+      const { x, y } = movePoint(owner, heading, sizes.reach + Math.max(20, length * usualLength) + distanceToEdge);
       // Beside the top replica, a client slides along the stage's edge rather than moving out past the next replica.
       const top = Math.abs(heading.y) < 0.5 ? Math.ceil(field.y + STATUS_ICON_HEIGHT + sizes.pill.height / 2) : y;
       const pill = boxCentredAt({ x, y: Math.max(y, top) }, sizes.pill);
@@ -287,11 +313,11 @@ export function placeClient(
       if (pill.y < field.y + STATUS_ICON_HEIGHT || !isClientPlacementFree(client, arrangement)) continue;
       if (card === undefined || !segmentIntersectsBox(clientLinkSegment(client), inflateBox(card, SAME_REPLICA_GAP)))
         return client;
-      underCard ??= client;
+      placementUnderCard ??= client;
     }
   }
   // In a compact layout, the client's link may run under its replica's card.
-  return sizes.isTerse ? underCard : undefined;
+  return sizes.isTerse ? placementUnderCard : undefined;
 }
 
 /** The label is above or below the client, whichever side the link leaves free. A wide one extends towards the replica. */
@@ -299,8 +325,8 @@ function clientLabelBox(pill: Box, owner: Point, { sizes, field }: StageArrangem
   if (sizes.clientLabel === undefined) return undefined;
   const { width, height } = sizes.clientLabel;
   const centre = centreOf(pill);
-  const inwards = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
-  const x = sizes.copy ? clampBetween(field.x, centre.x - width / 2, field.x + field.width - width - 1) : inwards;
+  const inwardX = centre.x < owner.x ? pill.x : pill.x + pill.width - width;
+  const x = sizes.copy ? clampBetween(field.x, centre.x - width / 2, field.x + field.width - width - 1) : inwardX;
   return {
     x,
     y: centre.y < owner.y - 1 ? pill.y - STATUS_ICON_HEIGHT - height : pill.y + pill.height + 2,
@@ -313,22 +339,22 @@ function isClientPlacementFree(client: ClientPlacement, arrangement: StageArrang
   const { sizes, stands, links, cards, shops, regions } = arrangement;
   const { owner } = client;
   const line = clientLinkSegment(client);
-  const isClearOf = (box: Box, other: ReplicaPosition) =>
-    !segmentIntersectsBox(line, inflateBox(box, other === owner ? SAME_REPLICA_GAP : sizes.air));
+  const isClearOf = (box: Box, replica: ReplicaPosition) =>
+    !segmentIntersectsBox(line, inflateBox(box, replica === owner ? SAME_REPLICA_GAP : sizes.air));
   const region = regions.find((replicas) => replicas.includes(owner.replicaId));
-  const isElsewhere = (stand: ReplicaPosition) => region?.includes(stand.replicaId) === false;
+  const isInOtherRegion = (position: ReplicaPosition) => region?.includes(position.replicaId) === false;
   return (
     clientBoxes(client).every((box) => isFreeFor(owner, box, arrangement, false)) &&
     // A client inside the ring would be in the way of messages between replicas.
     !isInPolygon(convexHull([...stands, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
-    stands.every((stand) => stand === owner || distanceToSegment(stand, line) >= sizes.reach + sizes.air) &&
-    stands.every((stand) => !isElsewhere(stand) || distance(stand, line.a) > distance(owner, line.a)) &&
+    stands.every((position) => position === owner || distanceToSegment(position, line) >= sizes.reach + sizes.air) &&
+    stands.every((position) => !isInOtherRegion(position) || distance(position, line.a) > distance(owner, line.a)) &&
     cards.every((card) => card.owner === owner || isClearOf(card, card.owner)) &&
-    shops.every((other) => clientBoxes(other).every((box) => isClearOf(box, other.owner))) &&
+    shops.every((placement) => clientBoxes(placement).every((box) => isClearOf(box, placement.owner))) &&
     [
       ...(arrangement.spacing === "cramped" ? [] : links),
       ...arrangement.controllerLinks,
       ...shops.map(clientLinkSegment),
-    ].every((other) => !segmentsCross(line, other))
+    ].every((segment) => !segmentsCross(line, segment))
   );
 }

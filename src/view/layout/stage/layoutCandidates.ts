@@ -46,14 +46,21 @@ export function listLayoutCandidates(members: StageMembers): readonly LayoutCand
     // Fewer replicas leave space for cards of the usual width.
     .filter((form) => !form.isNarrow || members.ring.length === SMALL_CLUSTER_SIZE);
   const plans = forms.flatMap((form) =>
-    arrangementsFor(members).flatMap(([shape, seating, share]): readonly LayoutCandidate[] => {
-      const roleShare = hasBacklogSpace(form) ? 1 : PENALTY_FACTORS.noRole;
-      const plan: LayoutCandidate = { form, shape, seating, spacing: "airy", worth: form.worth * share * roleShare };
-      if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * PENALTY_FACTORS.cramped }];
-      if (form.isTerse || form.isNarrow) return [{ ...plan, spacing: "tight" }];
+    arrangementsFor(members).flatMap(([shape, clientArrangement, penaltyFactor]): readonly LayoutCandidate[] => {
+      const rolePenaltyFactor = hasBacklogSpace(form) ? 1 : PENALTY_FACTORS.noRole;
+      const candidate: LayoutCandidate = {
+        form,
+        shape,
+        seating: clientArrangement,
+        spacing: "airy",
+        worth: form.worth * penaltyFactor * rolePenaltyFactor,
+      };
+      if (shape === "map")
+        return [candidate, { ...candidate, spacing: "cramped", worth: candidate.worth * PENALTY_FACTORS.cramped }];
+      if (form.isTerse || form.isNarrow) return [{ ...candidate, spacing: "tight" }];
       return isLarge || (form.detail === "plain" && form.textSize === SMALL_TEXT_SIZE)
-        ? [plan, { ...plan, spacing: "tight", worth: plan.worth * PENALTY_FACTORS.tight }]
-        : [plan];
+        ? [candidate, { ...candidate, spacing: "tight", worth: candidate.worth * PENALTY_FACTORS.tight }]
+        : [candidate];
     }),
   );
   return plans.sort((a, b) => b.worth - a.worth);
@@ -66,14 +73,16 @@ function arrangementsFor(members: StageMembers): readonly (readonly [StageShape,
       ["ring", "columns", 1],
       ["ring", "none", PENALTY_FACTORS.noClients],
     ];
-  const isMapped = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
-  const share = isMapped ? PENALTY_FACTORS.noMap : 1;
+  const canDrawAsMap = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
+  const penaltyFactor = canDrawAsMap ? PENALTY_FACTORS.noMap : 1;
   return [
-    ...(isMapped ? ([["map", "between", 1]] as const) : []),
-    ...(ring.length === 2 && !members.controller ? ([["row", "between", share * PENALTY_FACTORS.row]] as const) : []),
-    ["ring", "beside", share],
-    ["ring", "between", share * PENALTY_FACTORS.between],
-    ["ring", "columns", share * PENALTY_FACTORS.columns],
-    ["ring", "none", share * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
+    ...(canDrawAsMap ? ([["map", "between", 1]] as const) : []),
+    ...(ring.length === 2 && !members.controller
+      ? ([["row", "between", penaltyFactor * PENALTY_FACTORS.row]] as const)
+      : []),
+    ["ring", "beside", penaltyFactor],
+    ["ring", "between", penaltyFactor * PENALTY_FACTORS.between],
+    ["ring", "columns", penaltyFactor * PENALTY_FACTORS.columns],
+    ["ring", "none", penaltyFactor * (members.forms ? PENALTY_FACTORS.noFollowedClients : PENALTY_FACTORS.noClients)],
   ];
 }

@@ -11,29 +11,31 @@ export interface LogCellLayout {
 }
 
 /** Width of a fold in CSS pixels, and its limit as a share of a cell. Cells become narrower to make space for it. */
-const FOLD = { most: 10, share: 0.6 };
+const FOLD_SIZE = { most: 10, share: 0.6 };
 
 /** The cells for the log entries `indices`. Folds make them narrower, so that the total width stays the same. */
 export function layoutLogCells(indices: readonly number[], cellWidth: number): LogCellLayout {
-  const folded = indices.flatMap((index, at) => (at > 0 && index !== (indices[at - 1] ?? index) + 1 ? [at] : []));
-  const gap = Math.min(FOLD.most, cellWidth * FOLD.share);
-  const width = indices.length === 0 ? cellWidth : cellWidth - (folded.length * gap) / indices.length;
-  const lefts = indices.map((_, at) => at * width + folded.filter((fold) => fold <= at).length * gap);
-  const folds = folded.map((at) => (lefts[at] ?? 0) - gap / 2);
-  return { cellWidth: width, lefts, folds, folded };
+  const cellsAfterFold = indices.flatMap((index, cell) =>
+    cell > 0 && index !== (indices[cell - 1] ?? index) + 1 ? [cell] : [],
+  );
+  const gap = Math.min(FOLD_SIZE.most, cellWidth * FOLD_SIZE.share);
+  const width = indices.length === 0 ? cellWidth : cellWidth - (cellsAfterFold.length * gap) / indices.length;
+  const lefts = indices.map((_, cell) => cell * width + cellsAfterFold.filter((fold) => fold <= cell).length * gap);
+  const foldCentres = cellsAfterFold.map((cell) => (lefts[cell] ?? 0) - gap / 2);
+  return { cellWidth: width, lefts, folds: foldCentres, folded: cellsAfterFold };
 }
 
 /** The x at which the log entry `index` ends: after its cell, or in the fold that hides it; undefined elsewhere. */
 export function entryEndX(indices: readonly number[], cells: LogCellLayout, index: number): number | undefined {
-  const at = indices.findLastIndex((shown) => shown <= index);
-  if (at === -1) return index === (indices[0] ?? 0) - 1 ? 0 : undefined;
-  if (indices[at] === index) return (cells.lefts[at] ?? 0) + cells.cellWidth;
-  return cells.folds[cells.folded.indexOf(at + 1)];
+  const cell = indices.findLastIndex((shownIndex) => shownIndex <= index);
+  if (cell === -1) return index === (indices[0] ?? 0) - 1 ? 0 : undefined;
+  if (indices[cell] === index) return (cells.lefts[cell] ?? 0) + cells.cellWidth;
+  return cells.folds[cells.folded.indexOf(cell + 1)];
 }
 
 /** The x of the centre of the log entry `index`: in its cell, or in the fold that hides it; undefined elsewhere. */
 export function entryCentreX(indices: readonly number[], cells: LogCellLayout, index: number): number | undefined {
-  const at = indices.indexOf(index);
-  if (at !== -1) return (cells.lefts[at] ?? 0) + cells.cellWidth / 2;
+  const cell = indices.indexOf(index);
+  if (cell !== -1) return (cells.lefts[cell] ?? 0) + cells.cellWidth / 2;
   return index < (indices[0] ?? 0) ? undefined : entryEndX(indices, cells, index);
 }

@@ -5,16 +5,16 @@ import { MIN_TERM_RADIUS, SMALL_TEXT_SIZE } from "./stageSizes.ts";
 /** Sizes of the stage's smallest text in CSS pixels, best first. */
 const PROJECTOR_TEXT_SIZES_PX = [24, 21, 18];
 
-/** Whether the layout shows terms, lag, queues, and the same clients and region map as `usual`. */
-function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, usual: StageLayout): boolean {
+/** Whether the layout shows terms, lag, queues, and the same clients and region map as `baseLayout`. */
+function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, baseLayout: StageLayout): boolean {
   return (
     sizes.disc >= MIN_TERM_RADIUS &&
     (!sizes.isTerse ||
       (sizes.copy !== undefined && sizes.shows === "words") ||
       (sizes.backlogLines > 0 && !sizes.showsIndex)) &&
-    clients.length >= usual.clients.length &&
-    isCrowd === usual.isCrowd &&
-    (mapScale === undefined) === (usual.mapScale === undefined)
+    clients.length >= baseLayout.clients.length &&
+    isCrowd === baseLayout.isCrowd &&
+    (mapScale === undefined) === (baseLayout.mapScale === undefined)
   );
 }
 
@@ -22,6 +22,6 @@ function isComplete({ sizes, clients, isCrowd, mapScale }: StageLayout, usual: S
 export function findProjectorGrowth(pageGrowth: number, computeLayout: (growth: number) => StageLayout): number {
   const larger = PROJECTOR_TEXT_SIZES_PX.map((size) => size / SMALL_TEXT_SIZE).filter((growth) => growth > pageGrowth);
   if (larger.length === 0) return pageGrowth;
-  const usual = computeLayout(pageGrowth);
-  return larger.find((growth) => isComplete(computeLayout(growth), usual)) ?? pageGrowth;
+  const baseLayout = computeLayout(pageGrowth);
+  return larger.find((growth) => isComplete(computeLayout(growth), baseLayout)) ?? pageGrowth;
 }

@@ -18,32 +18,34 @@ const GRID_OFFSETS = GRID_STEPS.flatMap((y) => GRID_STEPS.map((x) => ({ x, y }))
   (a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y),
 );
 
-/** Finds a free box next to a replica, preferably above it, that is clear of `others`. */
+/** Finds a free box next to a replica, preferably above it, that is clear of `otherBoxes`. */
 export function findSpaceBeside(
   layout: StageLayout,
-  at: ReplicaPosition,
+  replica: ReplicaPosition,
   size: StageSize,
-  others: readonly Box[],
+  otherBoxes: readonly Box[],
 ): Box | undefined {
-  const taken = withBoxes({ ...layout.taken, walls: [] }, others);
-  const spotsAt = (further: number) =>
-    candidateBoxesAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted(
+  const obstacles = withBoxes({ ...layout.taken, walls: [] }, otherBoxes);
+  const listCandidatesAtGap = (extraGap: number) =>
+    candidateBoxesAround(replica, size, { ...layout, sizes: { ...layout.sizes, cardGap: extraGap } }).toSorted(
       (a, b) => a.y - b.y,
     );
-  const isOwn = (spot: Box) =>
+  const isOwn = (candidate: Box) =>
     layout.replicas.every(
       (other) =>
-        other.replicaId === at.replicaId ||
-        OWNER_DISTANCE_RATIO * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
+        other.replicaId === replica.replicaId ||
+        OWNER_DISTANCE_RATIO * distance(replica, centreOf(candidate)) < distance(other, centreOf(candidate)),
     );
-  const around = listBadgeCandidates(replicaDisc(at, layout.sizes), size, taken);
-  const near = [...GLYPH_GAPS.map(spotsAt), around]
-    .map((spots) => findBestFreeBox(spots.filter(isOwn), taken))
-    .find((spot) => spot !== undefined);
-  if (near !== undefined) return near;
+  const surroundingBoxes = listBadgeCandidates(replicaDisc(replica, layout.sizes), size, obstacles);
+  const nearBox = [...GLYPH_GAPS.map(listCandidatesAtGap), surroundingBoxes]
+    .map((candidates) => findBestFreeBox(candidates.filter(isOwn), obstacles))
+    .find((candidate) => candidate !== undefined);
+  if (nearBox !== undefined) return nearBox;
   const { reach } = layout.sizes;
-  const grid = GRID_OFFSETS.map(({ x, y }) => boxCentredAt({ x: at.x + x * reach, y: at.y + y * reach }, size));
-  return grid.find((spot) => isOwn(spot) && isBoxFree(spot, taken));
+  const grid = GRID_OFFSETS.map(({ x, y }) =>
+    boxCentredAt({ x: replica.x + x * reach, y: replica.y + y * reach }, size),
+  );
+  return grid.find((candidate) => isOwn(candidate) && isBoxFree(candidate, obstacles));
 }
 
 /** The note on lost writes, on one line or two. */
@@ -56,12 +58,14 @@ const LOSS_NOTE_GAP = 3;
 /** Prefers the space below or above the card to the space around the glyph. */
 function placeLossNote(layout: StageLayout, replica: ReplicaLayout): Box | undefined {
   const { card } = replica;
-  const stacked = LOSS_NOTE_SIZES.flatMap((size) => {
+  const stackedBoxes = LOSS_NOTE_SIZES.flatMap((size) => {
     const x = card.align === "end" ? card.x + card.width - size.width : card.x;
     return [card.y + card.height + LOSS_NOTE_GAP, card.y - size.height - LOSS_NOTE_GAP].map((y) => ({ ...size, x, y }));
   });
-  const around = LOSS_NOTE_SIZES.toReversed().flatMap((size) => findSpaceBeside(layout, replica, size, []) ?? []);
-  return findBestFreeBox([...stacked, ...around], layout.taken);
+  const surroundingBoxes = LOSS_NOTE_SIZES.toReversed().flatMap(
+    (size) => findSpaceBeside(layout, replica, size, []) ?? [],
+  );
+  return findBestFreeBox([...stackedBoxes, ...surroundingBoxes], layout.taken);
 }
 
 /** Gives `loser` a note on its lost writes, if the plain drawing has space for one. */
@@ -72,7 +76,7 @@ export function withLossNote(layout: StageLayout, loser: ReplicaId | undefined):
   const lossNote = placeLossNote(layout, replica);
   return {
     ...layout,
-    replicas: replicas.map((one) => (one === replica ? { ...one, lossNote } : one)),
+    replicas: replicas.map((candidate) => (candidate === replica ? { ...candidate, lossNote } : candidate)),
     taken: withBoxes(taken, [lossNote]),
   };
 }

@@ -1,9 +1,9 @@
 /** The centres of the replicas on an ellipse, clockwise with the first at the top, or of a pair in a row. */
 import { type Box, centreOf, type Point } from "../geometry.ts";
 
-/** The angle of a replica in radians, clockwise from the top. `slot` is its position among `count` replicas, from 0. */
-export function ringAngle(slot: number, count: number): number {
-  return (2 * Math.PI * slot) / count;
+/** The angle of a replica in radians, clockwise from the top. `index` is its position among `count` replicas, from 0. */
+export function ringAngle(index: number, count: number): number {
+  return (2 * Math.PI * index) / count;
 }
 
 /** Largest ratio of a ring's height to its width. */
@@ -16,11 +16,11 @@ const MAX_HEIGHT_RATIO = 1.4;
 export function placeOnRing(field: Box, count: number, widest: number): readonly Point[] {
   const centre = centreOf(field);
   if (count === 1) return [centre];
-  const angles = Array.from({ length: count }, (_, slot) => ringAngle(slot, count));
+  const angles = Array.from({ length: count }, (_, index) => ringAngle(index, count));
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const across = field.width / 2 / Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
-  const radiusY = Math.min(field.height / (1 + lowest), MAX_HEIGHT_RATIO * across);
-  const radiusX = Math.min(across, widest * radiusY);
+  const maxRadiusX = field.width / 2 / Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
+  const radiusY = Math.min(field.height / (1 + lowest), MAX_HEIGHT_RATIO * maxRadiusX);
+  const radiusX = Math.min(maxRadiusX, widest * radiusY);
   return angles.map((angle) => ({
     x: Math.round(centre.x + radiusX * Math.sin(angle)),
     y: Math.round(centre.y + radiusY * ((1 - lowest) / 2 - Math.cos(angle))),
@@ -30,6 +30,6 @@ export function placeOnRing(field: Box, count: number, widest: number): readonly
 /** Two replicas side by side in the middle of `field`, at most `maxDistance` apart. */
 export function placePairInRow(field: Box, maxDistance: number): readonly Point[] {
   const { x, y } = centreOf(field);
-  const half = Math.min(maxDistance, field.width) / 2;
-  return [-half, half].map((offset) => ({ x: Math.round(x + offset), y: Math.round(y) }));
+  const halfWidth = Math.min(maxDistance, field.width) / 2;
+  return [-halfWidth, halfWidth].map((offset) => ({ x: Math.round(x + offset), y: Math.round(y) }));
 }

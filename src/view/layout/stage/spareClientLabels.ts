@@ -8,7 +8,7 @@ const LABEL_SIZES = [
   { width: 108, height: 32 },
   { width: 68, height: 46 },
 ];
-const GAP = 3;
+const LABEL_GAP_PX = 3;
 /** Below, above and beside the client, as shares of the distance at which the two boxes touch. */
 const OFFSETS = [0, 0.5, -0.5].flatMap((shift) => [
   { x: shift, y: 1 },
@@ -24,14 +24,14 @@ export function withSpareClientLabels(layout: StageLayout): StageLayout {
   for (const { clientId, pill, label } of layout.clients) {
     if (label !== undefined) continue;
     const centre = centreOf(pill);
-    const spots = LABEL_SIZES.flatMap((size) =>
+    const candidates = LABEL_SIZES.flatMap((size) =>
       OFFSETS.map((offset) => {
-        const edge = size.width / 2 + GAP;
+        const edge = size.width / 2 + LABEL_GAP_PX;
         const x = clampBetween(edge, centre.x + offset.x * (pill.width / 2 + edge), layout.size.width - edge);
-        return boxCentredAt({ x, y: centre.y + offset.y * ((pill.height + size.height) / 2 + GAP) }, size);
+        return boxCentredAt({ x, y: centre.y + offset.y * ((pill.height + size.height) / 2 + LABEL_GAP_PX) }, size);
       }),
     );
-    const spareLabel = findBestFreeBox(spots, taken) ?? findBestFreeBox(spots, { ...taken, walls: [] });
+    const spareLabel = findBestFreeBox(candidates, taken) ?? findBestFreeBox(candidates, { ...taken, walls: [] });
     taken = withBoxes(taken, [spareLabel]);
     if (spareLabel !== undefined) spareLabels.set(clientId, spareLabel);
   }

@@ -104,23 +104,26 @@ export interface StageInput extends StageMembers {
 const MAX_RETIRED_REPLICAS = 2;
 
 function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]): readonly NonVoter[] {
-  const all = replicas.flatMap(({ replicaId, membership, alive }): readonly NonVoter[] => {
+  const nonVoters = replicas.flatMap(({ replicaId, membership, alive }): readonly NonVoter[] => {
     if (ring.includes(replicaId)) return [];
-    const region = config.cluster.regions.find((one) => one.replicas.includes(replicaId));
+    const region = config.cluster.regions.find((candidate) => candidate.replicas.includes(replicaId));
     // A removed replica stays near its former place, which the next voter has now.
     const next = membership === "removed" ? (ring.find((id) => id > replicaId) ?? ring.at(-1)) : undefined;
-    const near = region?.replicas.find((id) => ring.includes(id)) ?? next;
-    return [{ replicaId, isRemoved: membership === "removed", isSpent: membership === "removed" && !alive, near }];
+    const nearVoter = region?.replicas.find((id) => ring.includes(id)) ?? next;
+    return [
+      { replicaId, isRemoved: membership === "removed", isSpent: membership === "removed" && !alive, near: nearVoter },
+    ];
   });
-  const hidden = all.filter(({ isSpent }) => isSpent).slice(0, -MAX_RETIRED_REPLICAS);
-  return all.filter((outsider) => !hidden.includes(outsider));
+  const hiddenReplicas = nonVoters.filter(({ isSpent }) => isSpent).slice(0, -MAX_RETIRED_REPLICAS);
+  return nonVoters.filter((nonVoter) => !hiddenReplicas.includes(nonVoter));
 }
 
 /** A client that only has a faulty link keeps that link on the stage, so that the user can see and repair the fault. */
 function findFallback({ replicas, groups }: Frame, { clientId, home, readsAt }: ClientFrame): ReplicaId | undefined {
   if (readsAt === home) return undefined;
-  const own = replicas.find(({ replicaId }) => replicaId === home);
-  const isHealthy = own?.alive && !own.status.conditions.paused && own.status.conditions.slowFactor === 1;
+  const homeReplica = replicas.find(({ replicaId }) => replicaId === home);
+  const isHealthy =
+    homeReplica?.alive && !homeReplica.status.conditions.paused && homeReplica.status.conditions.slowFactor === 1;
   return isHealthy && partitionGroupIndex(groups, home) === partitionGroupIndex(groups, clientId) ? undefined : readsAt;
 }
 
@@ -138,8 +141,8 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all"): StageI
       // A removed replica's client moves straight to the position it will have after that replica has left.
       const next = ring.find((id) => id >= client.home) ?? ring[0] ?? client.home;
       // It stays in its region, even if the replica that it now uses is in another.
-      const near = regions.find(({ name }) => name === client.region)?.replicas ?? [];
-      const home = near.includes(next) ? next : (near[0] ?? next);
+      const regionReplicas = regions.find(({ name }) => name === client.region)?.replicas ?? [];
+      const home = regionReplicas.includes(next) ? next : (regionReplicas[0] ?? next);
       return {
         clientId: client.clientId,
         home,
@@ -158,8 +161,8 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const clients = members.clients.map(({ clientId, home }) => `${clientId}@${home}`);
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
-  const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
-  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify([members.controller, members.forms])}`;
+  const distanceKeys = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
+  return `${width}x${height} ${members.scope} ${members.showsIndex} ${members.ring} ${clients} ${regions} ${gaps} ${distanceKeys} ${JSON.stringify([members.controller, members.forms])}`;
 }
 
 /** A key that changes exactly when the non-voters must be placed again. */
@@ -170,8 +173,8 @@ export function nonVotersKey({ outside = [] }: StageInput): string {
 }
 
 /** A key that changes exactly when the layout has to be computed again. */
-export function layoutKey(size: StageSize, cast: StageInput): string {
-  const { groups, healed, readsLogs, loser, faulty, feeder, held } = cast;
-  const figures = `${membersKey(size, cast)} ${nonVotersKey(cast)} ${cast.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
-  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([cast.reserved, cast.inSync, cast.countdowns])}`;
+export function layoutKey(size: StageSize, input: StageInput): string {
+  const { groups, healed, readsLogs, loser, faulty, feeder, held } = input;
+  const figures = `${membersKey(size, input)} ${nonVotersKey(input)} ${input.clients.map(({ fallback }) => fallback)} ${feeder} ${held?.at.x} ${held?.at.y}`;
+  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([input.reserved, input.inSync, input.countdowns])}`;
 }

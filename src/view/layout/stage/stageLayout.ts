@@ -106,57 +106,64 @@ export interface LazyLayoutSteps {
 /** How far a client's status icon sticks out from its corner. */
 export const STATUS_ICON_OVERHANG = 10;
 
-/** Adds links and labels to the figures in `placed`. Partition lines, regions, distances and badges need `late`. */
+/** Adds links and labels to the figures in `fit`. Partition lines, regions, distances and badges need `lazySteps`. */
 export function computeStageLayout(
   size: StageSize,
-  cast: StageInput,
-  placed: StageFit = findBestFit(size, cast),
-  late?: LazyLayoutSteps,
+  input: StageInput,
+  fit: StageFit = findBestFit(size, input),
+  lazySteps?: LazyLayoutSteps,
 ): StageLayout {
-  const { field, sizes, mapScale, stands, cards, shops, controller } = placed;
-  const isCrowd = placed.seating === "columns";
-  const bare = linksOf(placed, cast, createPathLookup(size, placed, [], []));
-  const standing: Obstacles = {
+  const { field, sizes, mapScale, stands, cards, shops, controller } = fit;
+  const hasClientColumns = fit.seating === "columns";
+  const unroutedLinks = buildLinks(fit, input, createPathLookup(size, fit, [], []));
+  const fixedObstacles: Obstacles = {
     size,
-    discs: stands.map((stand) => replicaDisc(stand, sizes)),
+    discs: stands.map((position) => replicaDisc(position, sizes)),
     boxes: [...cards, ...shops.flatMap(clientBoxes), ...(controller ? [controller] : [])],
     walls: [],
-    links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : flattenPath(path))),
+    links: unroutedLinks.flatMap(({ from, path }) => (hasClientColumns && isClient(from) ? [] : flattenPath(path))),
   };
-  const wall = late?.wallBetween(cast.groups, placed, bare, standing);
-  const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
+  const partitionBoundary = lazySteps?.wallBetween(input.groups, fit, unroutedLinks, fixedObstacles);
+  const healedBoundary =
+    input.groups.length > 0
+      ? undefined
+      : lazySteps?.wallBetween(input.healed ?? [], fit, unroutedLinks, fixedObstacles);
   const signs = shops.map(({ pill }) => ({
     ...inflateBox(pill, STATUS_ICON_OVERHANG),
     height: 2 * STATUS_ICON_OVERHANG,
   }));
-  const lines = wall?.lines.flatMap(segmentsOf) ?? [];
-  const walls = [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])];
-  const regions = late?.placeRegions(cast.regions ?? [], placed, { ...standing, walls }) ?? [];
+  const lines = partitionBoundary?.lines.flatMap(segmentsOf) ?? [];
+  const partitionLines = [...lines, ...(partitionBoundary?.marks.flatMap(segmentsOf) ?? [])];
+  const regions = lazySteps?.placeRegions(input.regions ?? [], fit, { ...fixedObstacles, walls: partitionLines }) ?? [];
   const titles = regions.map(({ label }) => label);
-  const tag = wall && late?.placePartitionLabel(wall.lines, withBoxes(standing, [...signs, ...titles]), sizes);
-  const walled = withBoxes({ ...standing, walls }, [tag, ...titles]);
-  const pathBetween = createPathLookup(size, placed, lines, cast.groups);
-  const drawn = linksOf(placed, cast, pathBetween, ({ clientId, owner }) => {
-    const client = cast.clients.find((one) => one.clientId === clientId);
+  const tag =
+    partitionBoundary &&
+    lazySteps?.placePartitionLabel(partitionBoundary.lines, withBoxes(fixedObstacles, [...signs, ...titles]), sizes);
+  const obstaclesWithBoundary = withBoxes({ ...fixedObstacles, walls: partitionLines }, [tag, ...titles]);
+  const pathBetween = createPathLookup(size, fit, lines, input.groups);
+  const drawnLinks = buildLinks(fit, input, pathBetween, ({ clientId, owner }) => {
+    const client = input.clients.find((candidate) => candidate.clientId === clientId);
     // A client that found no space on its own side has a disconnected link to its home instead.
     const isOnOwnSide =
-      partitionGroupIndex(cast.groups, clientId) === partitionGroupIndex(cast.groups, owner.replicaId);
-    const asked = client && isOnOwnSide ? late?.findAskedReplica(client, placed, cast.groups) : undefined;
+      partitionGroupIndex(input.groups, clientId) === partitionGroupIndex(input.groups, owner.replicaId);
+    const askedReplica = client && isOnOwnSide ? lazySteps?.findAskedReplica(client, fit, input.groups) : undefined;
     // A link across a bend of the partition line would look blocked, so it stays with the replica beside the client.
-    return asked !== undefined && pathBetween(clientId, asked)?.wallAt === undefined ? asked : undefined;
+    return askedReplica !== undefined && pathBetween(clientId, askedReplica)?.wallAt === undefined
+      ? askedReplica
+      : undefined;
   });
-  const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled, regions) ?? {
+  const gaps: DistanceLabels = lazySteps?.placeRegionDistances(drawnLinks, input, obstaclesWithBoundary, regions) ?? {
     distant: new Map(),
-    taken: walled,
+    taken: obstaclesWithBoundary,
   };
-  const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
-  const replicas = replicasOf(placed, cast, distances.taken, late);
-  const taken = withBoxes(
+  const distances = lazySteps?.withFarLinks(drawnLinks, input, gaps) ?? gaps;
+  const replicas = replicasOf(fit, input, distances.taken, lazySteps);
+  const obstacles = withBoxes(
     distances.taken,
     replicas.map(({ plate }) => plate),
   );
-  const links = withLabels(drawn, { ...distances, taken });
-  const clients = clientsOf(placed, replicas);
+  const links = withLabels(drawnLinks, { ...distances, taken: obstacles });
+  const clients = clientsOf(fit, replicas);
   return {
     size,
     field,
@@ -165,43 +172,43 @@ export function computeStageLayout(
     controller,
     replicas,
     clients,
-    isCrowd,
+    isCrowd: hasClientColumns,
     links,
-    wall,
+    wall: partitionBoundary,
     tag,
-    healed,
+    healed: healedBoundary,
     regions,
-    taken,
+    taken: obstacles,
     pathBetween,
   };
 }
 
-function linksOf(
+function buildLinks(
   { links, shops }: StageFit,
   { ring, outside = [] }: StageInput,
   pathBetween: StageLayout["pathBetween"],
-  findAsked?: (client: ClientPlacement) => ReplicaId | undefined,
+  findTargetReplica?: (client: ClientPlacement) => ReplicaId | undefined,
 ): readonly DrawnLink[] {
   const members = [...ring, ...outside.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
-  const ends = [
+  const endpointPairs = [
     ...links.map(({ a, b }) => [a.replicaId, b.replicaId] as const),
     // These have no path in a cluster without a controller.
     ...members.map((id) => [id, CONTROLLER] as const),
-    ...shops.map((shop) => [shop.clientId, findAsked?.(shop) ?? shop.owner.replicaId] as const),
+    ...shops.map((client) => [client.clientId, findTargetReplica?.(client) ?? client.owner.replicaId] as const),
   ];
-  return ends.flatMap(([from, to]) => {
+  return endpointPairs.flatMap(([from, to]) => {
     const path = pathBetween(from, to);
     return path === undefined ? [] : [{ from, to, path }];
   });
 }
 
-/** Approximates a wide box, plus a margin of `air`, by a row of circles. */
-function discsOver({ x, y, width, height }: Box, air: number): readonly Circle[] {
+/** Approximates a wide box, plus a margin of `padding`, by a row of circles. */
+function approximateWithDiscs({ x, y, width, height }: Box, padding: number): readonly Circle[] {
   const gaps = Math.ceil(width / Math.max(1, height));
-  return Array.from({ length: gaps + 1 }, (_, at) => ({
-    x: x + height / 2 + ((width - height) * at) / gaps,
+  return Array.from({ length: gaps + 1 }, (_, index) => ({
+    x: x + height / 2 + ((width - height) * index) / gaps,
     y: y + height / 2,
-    radius: height / 2 + air,
+    radius: height / 2 + padding,
   }));
 }
 
@@ -209,69 +216,74 @@ function discsOver({ x, y, width, height }: Box, air: number): readonly Circle[]
 function createPathLookup(
   size: StageSize,
   { stands, cards, shops, sizes, seating, controller }: StageFit,
-  walls: readonly Segment[],
+  partitionLines: readonly Segment[],
   groups: StageInput["groups"],
 ): StageLayout["pathBetween"] {
-  const discs = new Map<Address, Circle>(stands.map((stand) => [stand.replicaId, replicaDisc(stand, sizes)]));
-  const ends = new Map<Address, Circle | Box>([
+  const discs = new Map<Address, Circle>(stands.map((position) => [position.replicaId, replicaDisc(position, sizes)]));
+  const shapeByAddress = new Map<Address, Circle | Box>([
     ...discs,
     ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
   ]);
-  if (controller) ends.set(CONTROLLER, controller);
-  const known = new Map<string, LinkPath>();
+  if (controller) shapeByAddress.set(CONTROLLER, controller);
+  const pathCache = new Map<string, LinkPath>();
   return (from, to) => {
     const name = `${from}-${to}`;
-    if (known.has(name)) return known.get(name);
-    const [first, second] = inOrder(from, to);
-    const [a, b] = [ends.get(first), ends.get(second)];
+    if (pathCache.has(name)) return pathCache.get(name);
+    const [first, second] = orderEndpoints(from, to);
+    const [a, b] = [shapeByAddress.get(first), shapeByAddress.get(second)];
     if (a === undefined || b === undefined || a === b) return undefined;
     // Leave space for a partition line between a glyph and a passing link.
-    const others = [...discs.values()].flatMap((disc) =>
+    const otherDiscs = [...discs.values()].flatMap((disc) =>
       disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
     );
     // Non-voters are placed last, so their links must route around the existing cards and clients.
     if (!isClient(first) && stands.some(({ replicaId, own }) => own && (replicaId === from || replicaId === to)))
-      others.push(...[...cards, ...shops.map(({ pill }) => pill)].flatMap((box) => discsOver(box, sizes.air)));
-    const isOneSide = partitionGroupIndex(groups, from) === partitionGroupIndex(groups, to);
+      otherDiscs.push(
+        ...[...cards, ...shops.map(({ pill }) => pill)].flatMap((box) => approximateWithDiscs(box, sizes.air)),
+      );
+    const areOnSameSide = partitionGroupIndex(groups, from) === partitionGroupIndex(groups, to);
     // A curve must stay on the stage, and a link within one group must not cross the partition line.
-    const isAllowed = (bent: LinkPath) =>
-      flattenPath(bent).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
-      !(isOneSide && withPartitionCrossing(bent, walls).wallAt !== undefined);
+    const isAllowed = (bentPath: LinkPath) =>
+      flattenPath(bentPath).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
+      !(areOnSameSide && withPartitionCrossing(bentPath, partitionLines).wallAt !== undefined);
     // The partition line ignores the links of clients in columns, so it may cross one without blocking its messages.
-    const passes = seating === "columns" && isClient(first) && isOneSide;
-    const path = withPartitionCrossing(routeLink(a, b, others, sizes.linkGap, isAllowed), passes ? [] : walls);
-    return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversePath(path)).get(name);
+    const mayPassBehind = seating === "columns" && isClient(first) && areOnSameSide;
+    const path = withPartitionCrossing(
+      routeLink(a, b, otherDiscs, sizes.linkGap, isAllowed),
+      mayPassBehind ? [] : partitionLines,
+    );
+    return pathCache.set(`${first}-${second}`, path).set(`${second}-${first}`, reversePath(path)).get(name);
   };
 }
 
 /** Touch target sizes where space allows: a replica's minimum radius and a client's maximum margin. */
-const TOUCH = { replica: 22, client: 8 };
+const TOUCH_TARGET_PX = { replica: 22, client: 8 };
 
 function replicasOf(
-  placed: StageFit,
+  fit: StageFit,
   { faulty = [] }: StageInput,
-  around: Obstacles,
-  late?: LazyLayoutSteps,
+  initialObstacles: Obstacles,
+  lazySteps?: LazyLayoutSteps,
 ): readonly ReplicaLayout[] {
-  const { stands, cards, shops, sizes } = placed;
-  let taken = around;
+  const { stands, cards, shops, sizes } = fit;
+  let obstacles = initialObstacles;
   return cards.map((card) => {
     const { owner } = card;
-    const plate = faulty.includes(owner.replicaId) ? late?.placeFaultBadge(owner, placed, taken) : undefined;
-    taken = withBoxes(taken, [plate]);
-    const touch = Math.min(
-      Math.max(TOUCH.replica, (owner.own ?? sizes).reach),
-      ...stands.flatMap((other) => (other === owner ? [] : [distance(owner, other) / 2])),
+    const faultBadge = faulty.includes(owner.replicaId) ? lazySteps?.placeFaultBadge(owner, fit, obstacles) : undefined;
+    obstacles = withBoxes(obstacles, [faultBadge]);
+    const touchRadius = Math.min(
+      Math.max(TOUCH_TARGET_PX.replica, (owner.own ?? sizes).reach),
+      ...stands.flatMap((position) => (position === owner ? [] : [distance(owner, position) / 2])),
       ...shops.map(({ pill }) => distanceToBox(owner, pill)),
     );
-    return { ...owner, card, plate, touch };
+    return { ...owner, card, plate: faultBadge, touch: touchRadius };
   });
 }
 
 function clientsOf({ shops }: StageFit, replicas: readonly ReplicaLayout[]): readonly ClientLayout[] {
   return shops.map(({ clientId, owner, pill, label }) => {
-    const room = Math.min(
-      ...shops.flatMap((other) => (other.pill === pill ? [] : [gapBetween(pill, other.pill) / 2])),
+    const clearance = Math.min(
+      ...shops.flatMap((placement) => (placement.pill === pill ? [] : [gapBetween(pill, placement.pill) / 2])),
       // The margin has corners, which reach further than its sides.
       ...replicas.map((replica) => (distanceToBox(replica, pill) - replica.touch) / Math.SQRT2),
     );
@@ -282,19 +294,19 @@ function clientsOf({ shops }: StageFit, replicas: readonly ReplicaLayout[]): rea
       pill,
       label,
       align,
-      touch: clampBetween(0, Math.floor(room), TOUCH.client),
+      touch: clampBetween(0, Math.floor(clearance), TOUCH_TARGET_PX.client),
     };
   });
 }
 
 /** The key of the link between two replicas or clients, which is the same for both directions. */
 export function undirectedLinkKey(a: Address, b: Address): string {
-  const [first, second] = inOrder(a, b);
+  const [first, second] = orderEndpoints(a, b);
   return `${first}-${second}`;
 }
 
 /** Two replicas or clients in the order in which their link is drawn: clients first, and else by id. */
-function inOrder(a: Address, b: Address): readonly [Address, Address] {
+function orderEndpoints(a: Address, b: Address): readonly [Address, Address] {
   const isFirst = isClient(a) === isClient(b) ? a < b : isClient(a);
   return isFirst ? [a, b] : [b, a];
 }

@@ -69,7 +69,7 @@ export const WORDS = {
   textSize: SMALL_TEXT_SIZE,
   least: 0.5,
 } as const;
-const TERSE = { ...WORDS, isTerse: true, least: 0.24 } as const;
+const TERSE_VARIANT = { ...WORDS, isTerse: true, least: 0.24 } as const;
 
 /** Ordered from most to least detailed. */
 const DETAILED_VARIANTS: readonly DisplayVariant[] = [
@@ -77,9 +77,9 @@ const DETAILED_VARIANTS: readonly DisplayVariant[] = [
   { ...WORDS, detail: "full", hasNote: true, worth: 0.88 },
   { ...WORDS, detail: "full", worth: 0.78 },
   { ...WORDS, detail: "short", hasNote: true, worth: 0.55 },
-  { ...TERSE, detail: "mini", worth: 0.46 },
-  { ...TERSE, detail: "mini", shows: "log", worth: 0.3 },
-  { ...TERSE, detail: "mini", shows: "nothing", least: 0.18, worth: 0.17 },
+  { ...TERSE_VARIANT, detail: "mini", worth: 0.46 },
+  { ...TERSE_VARIANT, detail: "mini", shows: "log", worth: 0.3 },
+  { ...TERSE_VARIANT, detail: "mini", shows: "nothing", least: 0.18, worth: 0.17 },
 ];
 
 const PLAIN_VARIANTS: readonly DisplayVariant[] = [
@@ -90,11 +90,11 @@ const PLAIN_VARIANTS: readonly DisplayVariant[] = [
   { ...WORDS, detail: "plain", backlogLines: 1, isNarrow: true, least: 0.55, worth: 0.84 },
   { ...WORDS, detail: "plain", textSize: 15, worth: 0.88 },
   { ...WORDS, detail: "plain", worth: 0.82 },
-  { ...TERSE, detail: "plain", backlogLines: 2, worth: 0.76 },
-  { ...TERSE, detail: "plain", backlogLines: 1, worth: 0.66 },
-  { ...TERSE, detail: "plain", worth: 0.43 },
-  { ...TERSE, detail: "plain", shows: "log", worth: 0.32 },
-  { ...TERSE, detail: "plain", shows: "nothing", least: 0.18, worth: 0.18 },
+  { ...TERSE_VARIANT, detail: "plain", backlogLines: 2, worth: 0.76 },
+  { ...TERSE_VARIANT, detail: "plain", backlogLines: 1, worth: 0.66 },
+  { ...TERSE_VARIANT, detail: "plain", worth: 0.43 },
+  { ...TERSE_VARIANT, detail: "plain", shows: "log", worth: 0.32 },
+  { ...TERSE_VARIANT, detail: "plain", shows: "nothing", least: 0.18, worth: 0.18 },
 ];
 
 /** Whether a card has lines for lag and queue in addition to the line for the role. */
@@ -152,7 +152,7 @@ export const LOG_LABEL_WIDTH = 26;
 export const CARD_LINE_HEIGHT = 22;
 
 /** Cells of a log: their width at a scale of 1, its bounds, and the factor for their height. */
-const CELLS: Readonly<Record<CardDetail, readonly [usual: number, least: number, most: number, tall: number]>> = {
+const CELL_SIZES: Readonly<Record<CardDetail, readonly [usual: number, least: number, most: number, tall: number]>> = {
   full: [17, 14, 20, 1.2],
   short: [15, 10, 14, 1.2],
   mini: [10, 5, 9, 1.5],
@@ -171,15 +171,15 @@ const NARROW_CARD: StageSize = { width: 122, height: 42 };
 const LINE_SPACING = 8;
 
 export function stageSizes(scope: StageScope, form: DisplayVariant, scale: number, showsIndex = false): StageSizes {
-  const [usual, least, most, tall] = CELLS[form.detail];
+  const [usualWidth, minWidth, maxWidth, tall] = CELL_SIZES[form.detail];
   const terseSpace = form.backlogLines === 2 ? TERSE_LOG_WIDTH : 0;
   const logSpace =
     form.detail === "plain" && !form.isTerse ? BACKLOG_WIDTH_EM * form.textSize - LOG_LABEL_WIDTH : terseSpace;
-  const widened = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
-  const cellWidth = Math.round(clampBetween(least, Math.max(usual * scale, widened), most));
+  const wideCellWidth = Math.min(WIDE_CELL_WIDTH * scale, Math.floor(logSpace / LOG_CELLS));
+  const cellWidth = Math.round(clampBetween(minWidth, Math.max(usualWidth * scale, wideCellWidth), maxWidth));
   const cellHeight = Math.round(cellWidth * tall);
   const card = withCopySpace(cardSize(form, cellWidth, cellHeight), form, cellHeight);
-  const air = clampBetween(9, 15 * scale, 20);
+  const minGap = clampBetween(9, 15 * scale, 20);
   return {
     ...form,
     ...computeGlyphSizes(scale),
@@ -191,8 +191,8 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
     card: showsIndex ? withIndexSpace(card, form) : card,
     showsIndex,
     cardGap: clampBetween(4, 9 * scale, 12),
-    linkGap: air / 2 - 2,
-    air,
+    linkGap: minGap / 2 - 2,
+    air: minGap,
     pill: pillSize(form, scale),
     messageScale: clampBetween(0.62, scale, 1.15),
   };

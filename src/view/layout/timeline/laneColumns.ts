@@ -39,24 +39,28 @@ export function downsampleToColumns<Sample extends { readonly at: number }>(
   window: TimeWindow,
   width: number,
 ): LaneColumns {
-  const shown = source.samples.slice(source.from, source.to);
-  const slots = shown.reduce((most, sample) => Math.max(most, rowOf(sample).length), 0);
-  const none = () => new Float64Array(shown.length).fill(Number.NaN);
-  const columns = { xs: none(), lines: Array.from({ length: slots }, none), extreme: none() };
+  const visibleSamples = source.samples.slice(source.from, source.to);
+  const slots = visibleSamples.reduce((max, sample) => Math.max(max, rowOf(sample).length), 0);
+  const createEmptyColumn = () => new Float64Array(visibleSamples.length).fill(Number.NaN);
+  const columns = {
+    xs: createEmptyColumn(),
+    lines: Array.from({ length: slots }, createEmptyColumn),
+    extreme: createEmptyColumn(),
+  };
   const scale = width / window.span;
   let count = 0;
   let column = Number.NEGATIVE_INFINITY;
-  for (const sample of shown) {
-    const own = pixelColumnAt(window, width, sample.at);
-    if (own !== column) {
-      column = own;
+  for (const sample of visibleSamples) {
+    const sampleColumn = pixelColumnAt(window, width, sample.at);
+    if (sampleColumn !== column) {
+      column = sampleColumn;
       columns.xs[count] = (sample.at - window.start) * scale;
       count += 1;
     }
     const row = rowOf(sample);
-    for (let slot = 0; slot < row.length; slot += 1) {
-      const value = row[slot] ?? Number.NaN;
-      const line = columns.lines[slot];
+    for (let replicaIndex = 0; replicaIndex < row.length; replicaIndex += 1) {
+      const value = row[replicaIndex] ?? Number.NaN;
+      const line = columns.lines[replicaIndex];
       if (line !== undefined) keepExtreme(line, count - 1, value, keeps);
       keepExtreme(columns.extreme, count - 1, value, keeps);
     }
@@ -64,17 +68,17 @@ export function downsampleToColumns<Sample extends { readonly at: number }>(
   return { count, ...columns };
 }
 
-function keepExtreme(list: Float64Array, at: number, value: number, keeps: "highest" | "lowest"): void {
-  const known = list[at] ?? Number.NaN;
+function keepExtreme(list: Float64Array, at: number, value: number, extreme: "highest" | "lowest"): void {
+  const current = list[at] ?? Number.NaN;
   // Comparisons with NaN are false: any value fills a gap, and a gap never replaces a value.
-  if (keeps === "highest" ? value <= known : value >= known) return;
+  if (extreme === "highest" ? value <= current : value >= current) return;
   if (!Number.isNaN(value)) list[at] = value;
 }
 
 /** The highest or lowest value of all columns; undefined when the lane shows only gaps. */
-export function extremeValue({ count, extreme }: LaneColumns, keeps: "highest" | "lowest"): number | undefined {
+export function extremeValue({ count, extreme }: LaneColumns, extremeKind: "highest" | "lowest"): number | undefined {
   const values = extreme.subarray(0, count);
-  return values[keeps === "highest" ? maxIndex(values) : minIndex(values)];
+  return values[extremeKind === "highest" ? maxIndex(values) : minIndex(values)];
 }
 
 /** The index of the last column at `x` or to its left; 0 when there is none. */

@@ -30,19 +30,19 @@ export function indicesBetween(
   return { from: Math.max(0, lastIndexAt(list, from)), to: Math.min(list.length, lastIndexAt(list, to) + 2) };
 }
 
-function peakAt(row: readonly number[], slot: number): SlotValue | undefined {
-  const value = row[slot];
-  return value === undefined ? undefined : { value, slot };
+function replicaValueAt(row: readonly number[], replicaIndex: number): SlotValue | undefined {
+  const value = row[replicaIndex];
+  return value === undefined ? undefined : { value, slot: replicaIndex };
 }
 
 /** The highest value among the replicas at one instant; undefined when no replica is alive. */
 export function highestReplicaValue(row: readonly number[]): SlotValue | undefined {
-  return peakAt(row, maxIndex(row));
+  return replicaValueAt(row, maxIndex(row));
 }
 
 /** The lowest value among the replicas at one instant; undefined when no replica is alive. */
 export function lowestReplicaValue(row: readonly number[]): SlotValue | undefined {
-  return peakAt(row, minIndex(row));
+  return replicaValueAt(row, minIndex(row));
 }
 
 /** Smallest upper end of the scale for lag, in microseconds, so that the small lags of a healthy cluster look small. */
@@ -57,21 +57,21 @@ export function recallFloor(lowest: number): number {
   return RECALL_FLOORS.find((floor) => lowest >= floor) ?? 0;
 }
 
-/** The upper end of a scale for `value`: 1, 2 or 5 times a power of ten, and at least `least`. */
-export function niceAxisMax(value: number, least: number): number {
-  const wanted = Math.max(value, least);
-  const power = 10 ** Math.floor(Math.log10(wanted) + 1e-9);
-  const digit = [1, 2, 5, 10].find((one) => one * power >= wanted - 1e-9) ?? 10;
+/** The upper end of a scale for `value`: 1, 2 or 5 times a power of ten, and at least `minimum`. */
+export function niceAxisMax(value: number, minimum: number): number {
+  const target = Math.max(value, minimum);
+  const power = 10 ** Math.floor(Math.log10(target) + 1e-9);
+  const digit = [1, 2, 5, 10].find((candidate) => candidate * power >= target - 1e-9) ?? 10;
   return digit * power;
 }
 
 const HOUR: number = seconds(3_600);
 /** Lags above this value are shown in hours. */
-const MAX_IN_SECONDS: number = seconds(1_000);
+const HOURS_AXIS_THRESHOLD: number = seconds(1_000);
 
 /** The upper end of the scale for lag, in microseconds. */
 export function lagAxisMax(value: number): number {
-  return value > MAX_IN_SECONDS ? HOUR * niceAxisMax(value / HOUR, 1) : niceAxisMax(value, SMALLEST_LAG_AXIS);
+  return value > HOURS_AXIS_THRESHOLD ? HOUR * niceAxisMax(value / HOUR, 1) : niceAxisMax(value, SMALLEST_LAG_AXIS);
 }
 
 /** The upper end of the scale for the length of queues, in entries. */
@@ -85,8 +85,8 @@ export const MAX_LATENCY = seconds(2);
 
 /** Maps a latency to a height from 0 to 1 on a log scale. Avoids d3-scale to keep the initial bundle small. */
 export function latencyHeight(latency: number): number {
-  const share = Math.log(latency / MIN_LATENCY) / Math.log(MAX_LATENCY / MIN_LATENCY);
-  return Math.min(1, Math.max(0, share));
+  const fraction = Math.log(latency / MIN_LATENCY) / Math.log(MAX_LATENCY / MIN_LATENCY);
+  return Math.min(1, Math.max(0, fraction));
 }
 
 /** True for a write that failed, or whose outcome its client does not know. */

@@ -19,57 +19,57 @@ interface LeadershipChange {
 
 /** The parts of the run with their leaders, from its beginning on, without gaps or overlaps. */
 export function buildLeaderIntervals(leaderships: readonly Leadership[]): readonly LeaderInterval[] {
-  const pieces: LeaderInterval[] = [];
-  const leading = new Set<Leadership>();
+  const intervals: LeaderInterval[] = [];
+  const activeLeaderships = new Set<Leadership>();
   let from = 0;
-  const close = (to: number) => {
-    if (to > from) pieces.push({ from, to, leaderships: [...leading].sort((a, b) => b.term - a.term) });
+  const closeInterval = (to: number) => {
+    if (to > from) intervals.push({ from, to, leaderships: [...activeLeaderships].sort((a, b) => b.term - a.term) });
     from = to;
   };
-  for (const turn of listChanges(leaderships)) {
-    close(turn.at);
-    if (turn.begins) leading.add(turn.leadership);
-    else leading.delete(turn.leadership);
+  for (const change of listChanges(leaderships)) {
+    closeInterval(change.at);
+    if (change.begins) activeLeaderships.add(change.leadership);
+    else activeLeaderships.delete(change.leadership);
   }
-  close(Number.POSITIVE_INFINITY);
-  return pieces;
+  closeInterval(Number.POSITIVE_INFINITY);
+  return intervals;
 }
 
 /** Beginnings and ends of leaderships in order of time. At the same instant, ends come first. */
 function listChanges(leaderships: readonly Leadership[]): readonly LeadershipChange[] {
-  const turns: LeadershipChange[] = [];
+  const changes: LeadershipChange[] = [];
   for (const leadership of leaderships) {
     if (leadership.to !== undefined && leadership.to <= leadership.from) continue;
-    turns.push({ at: leadership.from, leadership, begins: true });
-    if (leadership.to !== undefined) turns.push({ at: leadership.to, leadership, begins: false });
+    changes.push({ at: leadership.from, leadership, begins: true });
+    if (leadership.to !== undefined) changes.push({ at: leadership.to, leadership, begins: false });
   }
-  return turns.sort((a, b) => a.at - b.at || Number(a.begins) - Number(b.begins));
+  return changes.sort((a, b) => a.at - b.at || Number(a.begins) - Number(b.begins));
 }
 
 /** `at` is in virtual microseconds. */
-export function leaderIntervalAt(pieces: readonly LeaderInterval[], at: number): LeaderInterval | undefined {
-  return pieces.find((piece) => piece.from <= at && at < piece.to);
+export function leaderIntervalAt(intervals: readonly LeaderInterval[], at: number): LeaderInterval | undefined {
+  return intervals.find((interval) => interval.from <= at && at < interval.to);
 }
 
 /** Returns the intervals that overlap a range of virtual time. */
 export function leaderIntervalsBetween(
-  pieces: readonly LeaderInterval[],
+  intervals: readonly LeaderInterval[],
   from: number,
   to: number,
 ): readonly LeaderInterval[] {
-  return pieces.filter((piece) => piece.to > from && piece.from < to);
+  return intervals.filter((interval) => interval.to > from && interval.from < to);
 }
 
 /** Gives each term the first row that is free when its leader takes over, so that its bar stays level. */
-export function assignLeaderRows(pieces: readonly LeaderInterval[]): ReadonlyMap<number, number> {
+export function assignLeaderRows(intervals: readonly LeaderInterval[]): ReadonlyMap<number, number> {
   const rows = new Map<number, number>();
-  for (const { leaderships } of pieces) {
+  for (const { leaderships } of intervals) {
     for (const { term } of leaderships) {
       if (rows.has(term)) continue;
-      const taken = leaderships.map((other) => rows.get(other.term));
+      const takenRows = leaderships.map((leadership) => rows.get(leadership.term));
       rows.set(
         term,
-        taken.findIndex((_, row) => !taken.includes(row)),
+        takenRows.findIndex((_, row) => !takenRows.includes(row)),
       );
     }
   }

@@ -8,20 +8,20 @@ export interface MarkCluster<Mark> {
 }
 
 /**
- * Groups time-ordered markers. A group's `chief` is its lowest-ranked marker, and chiefs are at least `reach`
- * microseconds apart. A marker that `continues` a group joins it from any distance.
+ * Groups time-ordered markers. A group's `chief` is its lowest-ranked marker, and chiefs are at least `maxGap`
+ * microseconds apart. A marker that `continuesCluster` a group joins it from any distance.
  */
 export function clusterMarks<Mark extends { readonly at: number }>(
   marks: readonly Mark[],
-  reach: number,
+  maxGap: number,
   rank: (mark: Mark) => number,
-  continues: (mark: Mark, cluster: MarkCluster<Mark>) => boolean = () => false,
+  continuesCluster: (mark: Mark, cluster: MarkCluster<Mark>) => boolean = () => false,
 ): readonly MarkCluster<Mark>[] {
   const clusters: { chief: Mark; marks: Mark[] }[] = [];
   for (const mark of marks) {
-    const series = clusters.findLast((cluster) => continues(mark, cluster));
+    const series = clusters.findLast((cluster) => continuesCluster(mark, cluster));
     const last = series ?? clusters.at(-1);
-    if (last === undefined || (mark.at - last.chief.at >= reach && series === undefined)) {
+    if (last === undefined || (mark.at - last.chief.at >= maxGap && series === undefined)) {
       clusters.push({ chief: mark, marks: [mark] });
       continue;
     }

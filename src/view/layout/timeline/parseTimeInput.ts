@@ -30,13 +30,13 @@ export function parseTimeInput(text: string, now: Micros): Micros | undefined {
 }
 
 function parseDuration(text: string): number | undefined {
-  const parts = /^(?:(\d+):)?(\d+):(\d+(?:\.\d+)?)$/.exec(text);
-  if (parts !== null) {
-    const [, hours = "0", minutes = "0", rest = "0"] = parts;
-    return (Number(hours) * 3_600 + Number(minutes) * 60 + Number(rest)) * seconds(1);
+  const clockMatch = /^(?:(\d+):)?(\d+):(\d+(?:\.\d+)?)$/.exec(text);
+  if (clockMatch !== null) {
+    const [, hours = "0", minutes = "0", secondsText = "0"] = clockMatch;
+    return (Number(hours) * 3_600 + Number(minutes) * 60 + Number(secondsText)) * seconds(1);
   }
-  const plain = /^(\d+(?:\.\d+)?|\.\d+)\s*([a-zµ]*)$/.exec(text);
-  const name = plain?.[2] ?? "?";
+  const numberMatch = /^(\d+(?:\.\d+)?|\.\d+)\s*([a-zµ]*)$/.exec(text);
+  const name = numberMatch?.[2] ?? "?";
   const unit = Object.hasOwn(UNITS, name) ? UNITS[name] : undefined;
-  return plain === null || unit === undefined ? undefined : Number(plain[1]) * unit;
+  return numberMatch === null || unit === undefined ? undefined : Number(numberMatch[1]) * unit;
 }

@@ -26,19 +26,19 @@ export function rateToSliderPosition(rate: number): number {
 }
 
 /** Snaps to a nearby preset speed, and otherwise rounds to two digits. */
-export function sliderPositionToRate(place: number): number {
-  const named = [SLOW_RATE, REAL_RATE].find((rate) => Math.abs(place - Math.log10(rate)) < SNAP_DISTANCE);
-  if (named !== undefined) return named;
-  const rate = 10 ** place;
-  const said = rate < 1 ? 1 / twoDigits(1 / rate) : twoDigits(rate);
-  return Math.min(Math.max(said, SLOWEST_RATE), FASTEST_RATE);
+export function sliderPositionToRate(position: number): number {
+  const snappedRate = [SLOW_RATE, REAL_RATE].find((rate) => Math.abs(position - Math.log10(rate)) < SNAP_DISTANCE);
+  if (snappedRate !== undefined) return snappedRate;
+  const rate = 10 ** position;
+  const roundedRate = rate < 1 ? 1 / twoDigits(1 / rate) : twoDigits(rate);
+  return Math.min(Math.max(roundedRate, SLOWEST_RATE), FASTEST_RATE);
 }
 
 /** The next fixed speed above (1) or below (-1) the present one, or the last one at the end of the scale. */
 export function nextSpeedStep(rate: number, direction: 1 | -1): number {
   const stops = direction === 1 ? SPEED_STEPS : [...SPEED_STEPS].reverse();
-  const beyond = stops.find((stop) => (stop - rate) * direction > rate * 1e-6);
-  return beyond ?? (direction === 1 ? FASTEST_RATE : SLOWEST_RATE);
+  const nextStop = stops.find((stop) => (stop - rate) * direction > rate * 1e-6);
+  return nextStop ?? (direction === 1 ? FASTEST_RATE : SLOWEST_RATE);
 }
 
 /** True when two speeds are equal except for rounding. */

@@ -4,7 +4,7 @@ import { formatDuration } from "../../store/format.ts";
 
 /** A playback speed: "1/20×", "1×", "1/2.5×", "100×". */
 export function formatRate(rate: number): string {
-  return rate < 0.999 ? `1/${plain(1 / rate)}×` : `${plain(rate)}×`;
+  return rate < 0.999 ? `1/${formatPlainNumber(1 / rate)}×` : `${formatPlainNumber(rate)}×`;
 }
 
 /** A playback speed with the virtual time that passes in one real second. */
@@ -18,16 +18,17 @@ export function describeRateBriefly(rate: number): string {
 }
 
 /** The chosen playback speed and the reached one, for a computer that is too slow for the chosen speed. */
-export function describeRateShortfall(asked: number, reached: number): string {
-  const said = asked >= 1 && reached < 1 ? `${plain(reached)}×` : formatRate(reached);
-  return `${said} instead of ${formatRate(asked)}`;
+export function describeRateShortfall(requestedRate: number, actualRate: number): string {
+  const actualText =
+    requestedRate >= 1 && actualRate < 1 ? `${formatPlainNumber(actualRate)}×` : formatRate(actualRate);
+  return `${actualText} instead of ${formatRate(requestedRate)}`;
 }
 
 /** The value with at most one decimal, and without a zero at the end. */
-function short(value: number): string {
+function formatOneDecimal(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-function plain(value: number): string {
-  return value >= 9.95 ? String(Math.round(value)) : short(value);
+function formatPlainNumber(value: number): string {
+  return value >= 9.95 ? String(Math.round(value)) : formatOneDecimal(value);
 }

@@ -37,29 +37,29 @@ const LONG_STEPS: readonly Step[] = [
 
 /** The ticks for a window that is `width` pixels wide, from one before its beginning to one after its end. */
 export function timeTicks(window: TimeWindow, width: number): readonly TimeTick[] {
-  const { length, parts } = stepFor((window.span / width) * LABEL_SPACING_PX);
+  const { length, parts } = chooseTickStep((window.span / width) * LABEL_SPACING_PX);
   const decimals = decimalsOf(length);
-  const plain = length / parts;
-  const first = Math.max(0, Math.floor(window.start / plain));
-  const last = Math.ceil((window.start + window.span) / plain);
+  const minorStep = length / parts;
+  const first = Math.max(0, Math.floor(window.start / minorStep));
+  const last = Math.ceil((window.start + window.span) / minorStep);
   return Array.from({ length: Math.max(0, last - first) + 1 }, (_, offset) => {
     const index = first + offset;
-    const at = index * plain;
+    const at = index * minorStep;
     return { at, label: index % parts === 0 ? formatTime(at, decimals) : undefined };
   });
 }
 
-/** The shortest distance between labels that is a round number and at least `wanted` microseconds. */
-function stepFor(wanted: number): Step {
-  if (wanted <= seconds(0.5)) return shortStep(wanted);
-  const longest = { length: Math.ceil(wanted / seconds(3_600)) * seconds(3_600), parts: 1 };
-  return LONG_STEPS.find((step) => step.length >= wanted) ?? longest;
+/** The shortest distance between labels that is a round number and at least `targetLength` microseconds. */
+function chooseTickStep(targetLength: number): Step {
+  if (targetLength <= seconds(0.5)) return shortStep(targetLength);
+  const longest = { length: Math.ceil(targetLength / seconds(3_600)) * seconds(3_600), parts: 1 };
+  return LONG_STEPS.find((step) => step.length >= targetLength) ?? longest;
 }
 
-function shortStep(wanted: number): Step {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, wanted)));
+function shortStep(targetLength: number): Step {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, targetLength)));
   for (const digit of [1, 2, 5]) {
-    if (digit * power >= wanted) return { length: digit * power, parts: digit === 2 ? 4 : 5 };
+    if (digit * power >= targetLength) return { length: digit * power, parts: digit === 2 ? 4 : 5 };
   }
   return { length: 10 * power, parts: 5 };
 }

@@ -53,10 +53,10 @@ export function resolveTimeView(view: TimeView, now: number): TimeView {
 
 /** Scales the span by `factor` around `anchor`. The view follows the run if it then reaches `now`. */
 export function zoomTimeView(view: TimeView, factor: number, anchor: number, now: number): TimeView {
-  const shown = resolveTimeView(view, now);
-  const span = Math.max(shown.span * factor, MIN_SPAN);
+  const resolvedView = resolveTimeView(view, now);
+  const span = Math.max(resolvedView.span * factor, MIN_SPAN);
   if (span >= longestSpan(now)) return { start: 0, span: Number.POSITIVE_INFINITY, isFollowing: true };
-  const start = Math.max(0, anchor - (anchor - shown.start) * (span / shown.span));
+  const start = Math.max(0, anchor - (anchor - resolvedView.start) * (span / resolvedView.span));
   const latest = latestStart(span, now);
   // Allow about a pixel of rounding error, so that zooming does not stop the view from following the run.
   const isFollowing = start >= latest - span / 1_000;
@@ -65,11 +65,11 @@ export function zoomTimeView(view: TimeView, factor: number, anchor: number, now
 
 /** Pans by `duration`. On reaching `now`, the view follows the run again. */
 export function panTimeView(view: TimeView, duration: number, now: number): TimeView {
-  const shown = resolveTimeView(view, now);
-  const start = Math.max(0, shown.start + duration);
-  return start >= latestStart(shown.span, now)
+  const resolvedView = resolveTimeView(view, now);
+  const start = Math.max(0, resolvedView.start + duration);
+  return start >= latestStart(resolvedView.span, now)
     ? { ...view, isFollowing: true }
-    : { start, span: shown.span, isFollowing: false };
+    : { start, span: resolvedView.span, isFollowing: false };
 }
 
 /** If `at` is out of view, pans to show it with a margin of a tenth of the span. */
@@ -94,21 +94,21 @@ export function xToTime(window: TimeWindow, width: number, x: number): number {
 }
 
 /** The length of a window is rounded up by less than a 4,096th of it before drawing, which is less than a pixel. */
-const LENGTH_PARTS = 4_096;
+const LENGTH_RESOLUTION = 4_096;
 
 /** The window aligned with the screen's pixels. A window that grows with a long run is then rarely drawn again. */
 export function snapToPixels(window: TimeWindow, width: number, pixelRatio: number): TimeWindow {
-  const part = 2 ** Math.floor(Math.log2(window.span / LENGTH_PARTS));
-  const span = Math.ceil(window.span / part) * part;
+  const unitLength = 2 ** Math.floor(Math.log2(window.span / LENGTH_RESOLUTION));
+  const span = Math.ceil(window.span / unitLength) * unitLength;
   const pixel = span / (width * pixelRatio);
   return { start: Math.round(window.start / pixel) * pixel, span };
 }
 
 /** Microseconds by which an arrow key moves the selected time: a round number, about 1/200 of the window. */
 export function cursorStep(window: TimeWindow): Micros {
-  const wanted = Math.max(1, window.span / 200);
-  const power = 10 ** Math.floor(Math.log10(wanted));
-  const digit = wanted / power;
+  const targetLength = Math.max(1, window.span / 200);
+  const power = 10 ** Math.floor(Math.log10(targetLength));
+  const digit = targetLength / power;
   return millis(((digit < 1.5 ? 1 : digit < 3.5 ? 2 : digit < 7.5 ? 5 : 10) * power) / 1_000);
 }
 

@@ -69,30 +69,32 @@ export function fitsChosenLanes(size: AxisSize): boolean {
   return size === "full" || size === "stacked";
 }
 
-/** Markers, leaders, outages, the `chosen` lanes and the ruler. Text is `growth` times as large as usual. */
-export function layoutAxisRows(size: AxisSize, chosen: readonly LaneName[], growth = 1): AxisRows {
+/** Markers, leaders, outages, the `chosenLanes` lanes and the ruler. Text is `growth` times as large as usual. */
+export function layoutAxisRows(size: AxisSize, chosenLanes: readonly LaneName[], growth = 1): AxisRows {
   const heights = ROW_HEIGHTS[size];
-  const grow = (height: number) => Math.floor(height * growth);
-  const marks = { top: 0, height: grow(MARKERS_HEIGHT) };
-  const band = { top: marks.height, height: grow(heights.band) };
-  const outages = { top: band.top + band.height, height: grow(heights.outages) };
+  const scaleHeight = (height: number) => Math.floor(height * growth);
+  const marks = { top: 0, height: scaleHeight(MARKERS_HEIGHT) };
+  const band = { top: marks.height, height: scaleHeight(heights.band) };
+  const outages = { top: band.top + band.height, height: scaleHeight(heights.outages) };
   const top = outages.top + outages.height;
-  const shown = heights.lanes === 0 ? [] : LANES.filter((lane) => chosen.includes(lane));
-  const charts = shown.filter((lane) => CHART_LANES.has(lane)).length;
-  const thin = shown.length - charts;
-  const thinHeight = grow(THIN_LANE_HEIGHT);
+  const shownLanes = heights.lanes === 0 ? [] : LANES.filter((lane) => chosenLanes.includes(lane));
+  const charts = shownLanes.filter((lane) => CHART_LANES.has(lane)).length;
+  const thinLaneCount = shownLanes.length - charts;
+  const thinHeight = scaleHeight(THIN_LANE_HEIGHT);
   // The recall lane appears by itself during a fault. It takes its space from the charts, so the stage keeps its size.
-  const total = grow(heights.lanes * Math.max(1, charts / 2)) + (thin - Number(shown.includes("recall"))) * thinHeight;
+  const total =
+    scaleHeight(heights.lanes * Math.max(1, charts / 2)) +
+    (thinLaneCount - Number(shownLanes.includes("recall"))) * thinHeight;
   const lanes: Partial<Record<LaneName, AxisRow>> = {};
   let next = top;
-  for (const lane of shown) {
-    const height = CHART_LANES.has(lane) ? Math.floor((total - thin * thinHeight) / charts) : thinHeight;
+  for (const lane of shownLanes) {
+    const height = CHART_LANES.has(lane) ? Math.floor((total - thinLaneCount * thinHeight) / charts) : thinHeight;
     // A collapsed lane would be too flat to read, so it rises behind the outages.
-    const rise = size === "compact" ? outages.height : 0;
-    lanes[lane] = { top: next - rise, height: height + rise };
+    const overlap = size === "compact" ? outages.height : 0;
+    lanes[lane] = { top: next - overlap, height: height + overlap };
     next += height;
   }
-  const ruler = { top: top + total, height: grow(heights.ruler) };
+  const ruler = { top: top + total, height: scaleHeight(heights.ruler) };
   return {
     ...lanes,
     ...(ruler.height > 0 && { ruler }),
@@ -100,8 +102,8 @@ export function layoutAxisRows(size: AxisSize, chosen: readonly LaneName[], grow
     band,
     outages,
     height: ruler.top + ruler.height,
-    valueWidth: size === "inline" ? 0 : grow(VALUE_WIDTH),
-    labelHeight: grow(LABEL_HEIGHT),
+    valueWidth: size === "inline" ? 0 : scaleHeight(VALUE_WIDTH),
+    labelHeight: scaleHeight(LABEL_HEIGHT),
     isBrief: !fitsChosenLanes(size),
   };
 }

@@ -25,20 +25,20 @@ export function bucketLength(window: TimeWindow): number {
 }
 
 /** Nearest-rank quantile of a sorted list. */
-function quantile(ordered: readonly number[], share: number): Micros | undefined {
-  const value = ordered[Math.max(0, Math.ceil(ordered.length * share) - 1)];
+function quantile(sortedValues: readonly number[], fraction: number): Micros | undefined {
+  const value = sortedValues[Math.max(0, Math.ceil(sortedValues.length * fraction) - 1)];
   return value === undefined ? undefined : micros(value);
 }
 
 function bucketOf(from: number, length: number, writes: readonly WriteSample[]): WriteBucket {
-  const taken = writes.filter(({ outcome }) => outcome === "acknowledged").map(({ latency }) => latency);
-  const ordered = taken.toSorted((a, b) => a - b);
+  const latencies = writes.filter(({ outcome }) => outcome === "acknowledged").map(({ latency }) => latency);
+  const sortedValues = latencies.toSorted((a, b) => a - b);
   return {
     from,
     length,
-    p50: quantile(ordered, 0.5),
-    p99: quantile(ordered, 0.99),
-    availability: taken.length / writes.length,
+    p50: quantile(sortedValues, 0.5),
+    p99: quantile(sortedValues, 0.99),
+    availability: latencies.length / writes.length,
     writes: writes.length,
   };
 }

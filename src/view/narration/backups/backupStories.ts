@@ -84,24 +84,24 @@ function narrateAfterDelete(
 ): BackupNarration {
   const holders = listHolders(overview);
   if (holders.length > 0) {
-    const only = holders.find((holder) => holder === restore?.command.only);
+    const restoredReplica = holders.find((holder) => holder === restore?.command.only);
     return {
       phase: "spreading",
-      sentence: `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${noun}${only === undefined ? " left" : " again"}.`,
+      sentence: `${formatNames(holders)} ${holders.length === 1 ? "has" : "have"} ${noun}${restoredReplica === undefined ? " left" : " again"}.`,
       reason:
-        only === undefined
+        restoredReplica === undefined
           ? "A replica keeps a product until it applies a delete for that product."
-          : `${nameOf(only)} was restored from a backup, and is still a member of the same cluster.`,
+          : `${nameOf(restoredReplica)} was restored from a backup, and is still a member of the same cluster.`,
       question: `Will the ${noun} stay?`,
     };
   }
-  const loss = describeLoss(overview, restore, noun);
+  const lossText = describeLoss(overview, restore, noun);
   if (overview.backups.length > 0 && overview.problem !== undefined)
-    return { ...loss, phase: "unrecoverable", question: overview.problem };
+    return { ...lossText, phase: "unrecoverable", question: overview.problem };
   return [...overview.backups, ...overview.writes].some(({ items }) => items > 0)
-    ? { ...loss, phase: "deleted", question: "Which restore point brings them back at the lowest cost?" }
+    ? { ...lossText, phase: "deleted", question: "Which restore point brings them back at the lowest cost?" }
     : {
-        ...loss,
+        ...lossText,
         phase: "unrecoverable",
         question: overview.backups.length === 0 ? "No backup was taken." : `No backup with ${noun} is left.`,
       };
@@ -125,8 +125,8 @@ export function describeBackupSchedule(
 ): string | undefined {
   if (backupProblem !== undefined) return `No backup can be taken now. ${backupProblem}`;
   if (schedule?.interval !== undefined) {
-    const kept = schedule.keep === 1 ? "is" : `${schedule.keep} are`;
-    return `A backup is taken every ${toSeconds(schedule.interval)}\u00a0s. The newest ${kept} kept.`;
+    const keptPhrase = schedule.keep === 1 ? "is" : `${schedule.keep} are`;
+    return `A backup is taken every ${toSeconds(schedule.interval)}\u00a0s. The newest ${keptPhrase} kept.`;
   }
   const last = backups.at(-1);
   if (isScripted) return `The script takes the ${last === undefined ? "first" : "next"} backup later.`;
@@ -135,6 +135,7 @@ export function describeBackupSchedule(
 
 /** False while the user decides how to undo a delete, because new backups would push out the good ones. */
 export function canStartBackups(overview: BackupOverview): boolean {
-  const isDeciding = ["spreading", "deleted"].includes(narrateBackups(overview).phase) && overview.backups.length > 0;
-  return overview.schedule === undefined && overview.backupProblem === undefined && !isDeciding;
+  const isRestoreChoicePending =
+    ["spreading", "deleted"].includes(narrateBackups(overview).phase) && overview.backups.length > 0;
+  return overview.schedule === undefined && overview.backupProblem === undefined && !isRestoreChoicePending;
 }

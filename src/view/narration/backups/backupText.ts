@@ -33,9 +33,12 @@ export function narrateRestore({ past, facts }: StoryContext): Story | undefined
 export function narrateBulkDelete({ past }: StoryContext): Story | undefined {
   const last = past.done.at(-1)?.command;
   if (last?.kind !== "deleteCategory") return undefined;
-  const who = nameOf(last.client);
+  const clientName = nameOf(last.client);
   return {
-    sentence: pickFittingHeadline(`${who} sent a bulk delete for “${last.category}”.`, `${who} sent a bulk delete.`),
+    sentence: pickFittingHeadline(
+      `${clientName} sent a bulk delete for “${last.category}”.`,
+      `${clientName} sent a bulk delete.`,
+    ),
     reason: "A bulk delete is replicated like any other write.",
     question: "Can a backup undo it?",
     step: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },

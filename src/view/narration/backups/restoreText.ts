@@ -32,9 +32,9 @@ export function describeCost({ items, discarded }: RestorePoint, category: strin
 
 /** The text alternative of the strip of writes. */
 export function describeStrip({ backups, deletion, category }: BackupOverview, showsContents: boolean): string {
-  const kept = backups.map(
+  const backupLines = backups.map(
     ({ to, items }) => `Backup at ${formatMoment(to)}${showsContents ? ` with ${formatItems(items, category)}` : ""}.`,
   );
   const deleted = deletion && `Delete of ${formatItems(deletion.count, category)} at ${formatMoment(deletion.at)}.`;
-  return `${kept.join(" ") || "No backups yet."} ${deleted ?? ""}`.trim();
+  return `${backupLines.join(" ") || "No backups yet."} ${deleted ?? ""}`.trim();
 }

@@ -27,45 +27,45 @@ import {
   suggestWatching,
 } from "./controllerContext.ts";
 
-type Outlook = Omit<Story, "sentence">;
+type StoryOutline = Omit<Story, "sentence">;
 
-function describeVacancy({ past, controller }: ControllerContext, appointed: ReplicaSummary): string {
-  const who = nameOf(appointed.replicaId);
-  if (!isResponsive(appointed)) return `the leader ${who} is ${appointed.alive ? "paused" : "down"}`;
-  if (appointed.isEmpty) return `the leader ${who} lost its data`;
-  if (appointed.term < controller.assignment.term) return `${who} has not taken over yet`;
+function describeVacancy({ past, controller }: ControllerContext, appointee: ReplicaSummary): string {
+  const name = nameOf(appointee.replicaId);
+  if (!isResponsive(appointee)) return `the leader ${name} is ${appointee.alive ? "paused" : "down"}`;
+  if (appointee.isEmpty) return `the leader ${name} lost its data`;
+  if (appointee.term < controller.assignment.term) return `${name} has not taken over yet`;
   const last = past.events.findLast(
     (event) =>
       event.source === "replica" &&
-      event.replicaId === appointed.replicaId &&
+      event.replicaId === appointee.replicaId &&
       (event.fact.kind === "steppedDown" || event.fact.kind === "becameLeader"),
   )?.fact;
   return last?.kind === "steppedDown" && last.reason === "leaseExpired"
-    ? `${who}'s lease has run out`
-    : `${who} no longer leads`;
+    ? `${name}'s lease has run out`
+    : `${name} no longer leads`;
 }
 
 /** The controller reaches the `survivors`, but may appoint none of them. */
-function explainNoSuccessor(context: ControllerContext, survivors: readonly ReplicaSummary[]): Outlook {
+function explainNoSuccessor(context: ControllerContext, survivors: readonly ReplicaSummary[]): StoryOutline {
   const { controller, health, config } = context;
   const stale = survivors.filter(({ isEmpty }) => !isEmpty);
-  const [best] = stale.toSorted((a, b) => (a.logEnd && b.logEnd ? compareVersions(b.logEnd, a.logEnd) : 0));
-  if (best === undefined)
+  const [mostUpToDate] = stale.toSorted((a, b) => (a.logEnd && b.logEnd ? compareVersions(b.logEnd, a.logEnd) : 0));
+  if (mostUpToDate === undefined)
     return { reason: "The controller reaches no replica that has any data.", ...suggestRepair(context) };
-  const who = nameOf(best.replicaId);
-  const promote = createCommandButton(`Promote ${who}`, { kind: "promote", replicaId: best.replicaId });
+  const name = nameOf(mostUpToDate.replicaId);
+  const promote = createCommandButton(`Promote ${name}`, { kind: "promote", replicaId: mostUpToDate.replicaId });
   const obstacle = allowsUncleanElection(config)
-    ? `${who} is too far behind to be appointed.`
+    ? `${name} is too far behind to be appointed.`
     : describeInSyncSet(context);
-  const told = {
-    reason: `${obstacle} Promoting ${who} would lose any acknowledged writes that it lacks.`,
+  const baseStory = {
+    reason: `${obstacle} Promoting ${name} would lose any acknowledged writes that it lacks.`,
     question: "How can writes resume?",
   };
   const holder = health.facts.replicas.find(
-    (one) => isInSync(context, one) && controller.eligible.includes(one.replicaId),
+    (replica) => isInSync(context, replica) && controller.eligible.includes(replica.replicaId),
   );
-  if (holder === undefined) return { ...told, step: promote };
-  return { ...told, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), more: promote };
+  if (holder === undefined) return { ...baseStory, step: promote };
+  return { ...baseStory, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), more: promote };
 }
 
 function findPendingPromotion(context: ControllerContext): ReplicaSummary | undefined {
@@ -73,13 +73,13 @@ function findPendingPromotion(context: ControllerContext): ReplicaSummary | unde
   if (last?.command.kind !== "promote" || (findAppointment(context)?.event.sequence ?? 0) > last.event.sequence)
     return undefined;
   const { replicaId } = last.command;
-  return context.health.alive.find((one) => one.replicaId === replicaId && isInContact(context, one));
+  return context.health.alive.find((replica) => replica.replicaId === replicaId && isInContact(context, replica));
 }
 
-function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): Outlook {
+function describeAppointmentOutlook(context: ControllerContext, appointee: ReplicaSummary): StoryOutline {
   const { controller, facts, health, options } = context;
-  const { replicaId } = appointed;
-  const needsRepair = (reason: string): Outlook => ({ reason, ...suggestRepair(context) });
+  const { replicaId } = appointee;
+  const needsRepair = (reason: string): StoryOutline => ({ reason, ...suggestRepair(context) });
   if (controller.status !== "up")
     return needsRepair(`Only the controller can appoint a leader, and it is ${controller.status}.`);
   const { group } = controller;
@@ -96,16 +96,16 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
       reason: `${nameOf(promoted.replicaId)} is asking the controller for its promotion.`,
       ...suggestWatching(context, "Is anything lost?"),
     };
-  const successors = facts.replicas.filter((one) => canBeAppointed(context, one));
+  const successors = facts.replicas.filter((replica) => canBeAppointed(context, replica));
   // An unclean election waits until the whole in-sync set has been declared down.
-  const isUnclean = successors.length > 0 && !successors.some((one) => isInSync(context, one));
+  const isUnclean = successors.length > 0 && !successors.some((successor) => isInSync(context, successor));
   const blockers = isUnclean ? [replicaId, ...controller.assignment.inSync] : [replicaId];
   const silence = findCountdown(context, blockers, "silence");
   if (silence !== undefined) {
     const isLeaseWait =
       options.detectsDisconnect &&
       options.lease !== undefined &&
-      !appointed.alive &&
+      !appointee.alive &&
       silence.replicaId === replicaId &&
       !isRestarted(context, silence);
     return {
@@ -115,13 +115,19 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
       ...suggestSkipping(context, silence, "Can another replica take over?"),
     };
   }
-  const unanswered = facts.replicas.filter(
-    (one) => blockers.includes(one.replicaId) && !one.isEmpty && isHeard(context, one) && !isInContact(context, one),
+  const unansweredReplicas = facts.replicas.filter(
+    (replica) =>
+      blockers.includes(replica.replicaId) &&
+      !replica.isEmpty &&
+      isHeard(context, replica) &&
+      !isInContact(context, replica),
   );
-  const isAboutToAppoint = successors.length > 0 && !isUnclean && appointed.term >= controller.assignment.term;
-  if (unanswered.length > 0 && !isAboutToAppoint)
-    return needsRepair(`The controller hears ${nameOrCount(listReplicaIds(unanswered))}, but its replies are dropped.`);
-  if (successors.includes(appointed) && appointed.term < controller.assignment.term)
+  const isAboutToAppoint = successors.length > 0 && !isUnclean && appointee.term >= controller.assignment.term;
+  if (unansweredReplicas.length > 0 && !isAboutToAppoint)
+    return needsRepair(
+      `The controller hears ${nameOrCount(listReplicaIds(unansweredReplicas))}, but its replies are dropped.`,
+    );
+  if (successors.includes(appointee) && appointee.term < controller.assignment.term)
     return {
       reason: `The controller has appointed ${nameOf(replicaId)}, which does not know that yet.`,
       ...suggestWatching(context, "When do writes resume?"),
@@ -131,7 +137,7 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
       reason: "The controller checks which replicas respond, and then appoints a leader.",
       ...suggestWatching(context, "Which replica will it appoint?"),
     };
-  const survivors = health.alive.filter((one) => isInContact(context, one));
+  const survivors = health.alive.filter((replica) => isInContact(context, replica));
   if (survivors.length > 0) return explainNoSuccessor(context, survivors);
   return needsRepair(
     health.alive.some(isResponsive)
@@ -140,12 +146,12 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
   );
 }
 
-/** `appointed` is the leader in the controller's assignment. It is down, paused or not acting as that leader. */
-export function narrateVacancy(context: ControllerContext, appointed: ReplicaSummary): Story {
+/** `appointee` is the leader in the controller's assignment. It is down, paused or not acting as that leader. */
+export function narrateVacancy(context: ControllerContext, appointee: ReplicaSummary): Story {
   return {
     explains: "writeOutage",
-    about: appointed.replicaId,
-    sentence: `Writes have stopped: ${describeVacancy(context, appointed)}.`,
-    ...explainOutlook(context, appointed),
+    about: appointee.replicaId,
+    sentence: `Writes have stopped: ${describeVacancy(context, appointee)}.`,
+    ...describeAppointmentOutlook(context, appointee),
   };
 }

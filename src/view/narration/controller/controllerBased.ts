@@ -29,15 +29,19 @@ import {
 } from "./inSyncStories.ts";
 import { narrateLossWithController } from "./uncleanElectionStories.ts";
 
-function narrateWorkingLeader(context: ControllerContext, leader: ReplicaSummary, deposed?: ReplicaSummary): Story {
-  const far = narrateDistantReplicas(context, leader);
+function narrateWorkingLeader(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+  deposedLeader?: ReplicaSummary,
+): Story {
+  const distanceStory = narrateDistantReplicas(context, leader);
   return (
     narrateRejectedWrite(context) ??
     narrateLossInSearch(context) ??
-    (wasReplicaJustMoved(context) ? far : undefined) ??
+    (wasReplicaJustMoved(context) ? distanceStory : undefined) ??
     narrateLossWithController(context, leader) ??
     narrateOperation(context, leader) ??
-    (deposed && narrateFencedLeader(context, leader, deposed)) ??
+    (deposedLeader && narrateFencedLeader(context, leader, deposedLeader)) ??
     narrateAbsentFollowers(context, leader) ??
     narrateUnheardFollowers(context, leader) ??
     narrateRestore(context) ??
@@ -46,7 +50,7 @@ function narrateWorkingLeader(context: ControllerContext, leader: ReplicaSummary
     narrateMissedOwnWrite(context) ??
     narrateIndexRebuild(context) ??
     narrateSlowdown(context, leader) ??
-    far ??
+    distanceStory ??
     narrateControllerTour(context, leader)
   );
 }
@@ -61,9 +65,13 @@ function narrateCluster(context: ControllerContext): Story {
   const [newest] = leaders;
   if (newest?.handsOverTo !== undefined && isResponsive(newest))
     return narrateTransfer(context, newest, newest.handsOverTo);
-  const deposed = leaders.filter((one) => one.replicaId !== assignment.leader && one.handsOverTo === undefined);
-  const unfenced = deposed.find((one) => canAcknowledgeWrites(health, one) && isReachableByClient(health, one));
-  if (unfenced !== undefined) return narrateUnfencedLeader(context, unfenced);
+  const deposedLeaders = leaders.filter(
+    (candidate) => candidate.replicaId !== assignment.leader && candidate.handsOverTo === undefined,
+  );
+  const unfencedLeader = deposedLeaders.find(
+    (replica) => canAcknowledgeWrites(health, replica) && isReachableByClient(health, replica),
+  );
+  if (unfencedLeader !== undefined) return narrateUnfencedLeader(context, unfencedLeader);
   const leader = facts.replicas.find(({ replicaId }) => replicaId === assignment.leader);
   if (leader === undefined)
     return {
@@ -75,10 +83,12 @@ function narrateCluster(context: ControllerContext): Story {
   if (!leaders.includes(leader) || !isResponsive(leader)) return narrateVacancy(context, leader);
   if (leader.lacksFollowers) return narrateTooFewFollowers(context, leader);
   const canAcknowledge = canAcknowledgeWrites(health, leader);
-  const held = canAcknowledge ? narrateHeldClients(context, leader) : undefined;
-  if (held !== undefined) return held;
+  const heldClientsStory = canAcknowledge ? narrateHeldClients(context, leader) : undefined;
+  if (heldClientsStory !== undefined) return heldClientsStory;
   if (!isInContact(context, leader)) return narrateLostContact(context, leader);
-  return canAcknowledge ? narrateWorkingLeader(context, leader, deposed[0]) : narrateWaitingWrites(context, leader);
+  return canAcknowledge
+    ? narrateWorkingLeader(context, leader, deposedLeaders[0])
+    : narrateWaitingWrites(context, leader);
 }
 
 /** When the cluster last reacted to the command at `commandAt`. Requests from before then may still time out. */
@@ -97,9 +107,9 @@ export function narrateControllerCluster(context: ControllerContext): Story {
   const story = withOperation(context, narrateCluster(context));
   if (context.facts.requests === undefined) return story;
   const experience = assessClientExperience(context, context.facts.requests);
-  const shown = putFailingClientsFirst(story, {
+  const shownStory = putFailingClientsFirst(story, {
     ...experience,
     reactedAt: findLastReaction(context, experience.changedAt),
   });
-  return shown !== story && story.step?.action.kind === "skip" ? { more: story.step, ...shown } : shown;
+  return shownStory !== story && story.step?.action.kind === "skip" ? { more: story.step, ...shownStory } : shownStory;
 }

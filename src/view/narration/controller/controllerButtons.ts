@@ -13,9 +13,11 @@ const MAX_LABEL_SECONDS = 120;
 
 /** Advances the run to just after the countdown ends. Fractions of a second would make the label flicker. */
 export function createSkipButton(countdown: Wait, now: Micros): StoryButton {
-  const left = countdown.endsAt > now ? Math.round(toSeconds(between(now, countdown.endsAt))) : 0;
-  const span = formatDuration(seconds(left > MAX_LABEL_SECONDS ? left - (left % 60) : left));
-  return { label: left > 0 ? `Skip ahead ${span}` : "Skip ahead", action: { kind: "skip", countdown } };
+  const secondsLeft = countdown.endsAt > now ? Math.round(toSeconds(between(now, countdown.endsAt))) : 0;
+  const span = formatDuration(
+    seconds(secondsLeft > MAX_LABEL_SECONDS ? secondsLeft - (secondsLeft % 60) : secondsLeft),
+  );
+  return { label: secondsLeft > 0 ? `Skip ahead ${span}` : "Skip ahead", action: { kind: "skip", countdown } };
 }
 
 interface ControllerRepair {
@@ -28,8 +30,8 @@ export function listControllerRepairs(
   controller: Pick<ControllerFrame, "status" | "group">,
 ): readonly ControllerRepair[] {
   const { status, group } = controller;
-  const recover = (started: Address, isDown: boolean, name: string, target = {}): ControllerRepair => ({
-    started,
+  const recover = (restartedAddress: Address, isDown: boolean, name: string, target = {}): ControllerRepair => ({
+    started: restartedAddress,
     step: isDown
       ? createCommandButton(`Restart ${name}`, { kind: "restartController", ...target })
       : createCommandButton(`Resume ${name}`, { kind: "resumeController", ...target }),
@@ -40,7 +42,8 @@ export function listControllerRepairs(
     .map(({ address, ownStatus, number }) =>
       recover(address, ownStatus === "down", `member #${number}`, { member: number }),
     );
-  const needsRebuild = conditionOf(controller) === "noMajority" && group?.members.some((one) => one.status === "wiped");
+  const needsRebuild =
+    conditionOf(controller) === "noMajority" && group?.members.some((member) => member.status === "wiped");
   const rebuild = {
     started: CONTROLLER,
     step: createCommandButton("Rebuild the controller", { kind: "restartController" }),

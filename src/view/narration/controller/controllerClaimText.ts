@@ -6,17 +6,17 @@ import { formatDuration, formatNames } from "../../store/format.ts";
 
 function describeWait({ who, follower, lasted, outcome }: Extract<ControllerStatement, { kind: "waited" }>): string {
   if (outcome === "waiting") return `${shownName(who)} was still waiting for ${shownName(follower)}'s confirmation`;
-  const wait = `${shownName(who)} waited ${formatDuration(lasted)} for ${shownName(follower)}`;
-  return outcome === "gaveUp" ? `${wait} before giving up on it` : `${wait}'s confirmation`;
+  const waitText = `${shownName(who)} waited ${formatDuration(lasted)} for ${shownName(follower)}`;
+  return outcome === "gaveUp" ? `${waitText} before giving up on it` : `${waitText}'s confirmation`;
 }
 
 export function describeControllerStatement(statement: ControllerStatement): string {
-  const who = "who" in statement ? shownName(statement.who) : "";
+  const subjectName = "who" in statement ? shownName(statement.who) : "";
   switch (statement.kind) {
     case "pings":
-      return `${who} pings the controller regularly`;
+      return `${subjectName} pings the controller regularly`;
     case "bestInSync":
-      return `${who} was as up to date as any responding in-sync replica`;
+      return `${subjectName} was as up to date as any responding in-sync replica`;
     case "noneInSync":
       return "the settings allow an unclean election when no in-sync replica is available";
     case "vacant":
@@ -24,35 +24,35 @@ export function describeControllerStatement(statement: ControllerStatement): str
     case "timeoutsRestarted":
       return "an election among the controller's members had restarted its timeouts";
     case "newDisk":
-      return `${who} reported an empty or restored disk`;
+      return `${subjectName} reported an empty or restored disk`;
     case "askedToRemove":
-      return `${who} requested ${shownName(statement.follower)}'s removal`;
+      return `${subjectName} requested ${shownName(statement.follower)}'s removal`;
     case "lagged":
-      return `${who} had been silent or behind for more than ${formatDuration(statement.maxLag)}`;
+      return `${subjectName} had been silent or behind for more than ${formatDuration(statement.maxLag)}`;
     case "leaving":
-      return `${who} is leaving the cluster`;
+      return `${subjectName} is leaving the cluster`;
     case "surplus":
       return "the in-sync set had more replicas than the mode requires";
     case "caughtUp":
-      return `the leader reported that ${who} had every committed entry`;
+      return `the leader reported that ${subjectName} had every committed entry`;
     case "stillListed":
-      return `the leader had only skipped ${who}, and knew of no removal from the in-sync set`;
+      return `the leader had only skipped ${subjectName}, and knew of no removal from the in-sync set`;
     case "joining":
-      return `${who} had caught up enough to start joining the in-sync set`;
+      return `${subjectName} had caught up enough to start joining the in-sync set`;
     case "leaseNotRenewed":
-      return `${who} could not renew its ${formatDuration(statement.lease)} lease with the controller in time`;
+      return `${subjectName} could not renew its ${formatDuration(statement.lease)} lease with the controller in time`;
     case "notAwaited":
-      return `${formatNames(statement.followers)} ${statement.followers.length === 1 ? "was" : "were"} outside ${who}'s in-sync set`;
+      return `${formatNames(statement.followers)} ${statement.followers.length === 1 ? "was" : "were"} outside ${subjectName}'s in-sync set`;
     case "waited":
       return describeWait(statement);
     case "requestUnanswered":
-      return `${who} had no answer to its request to change the in-sync set`;
+      return `${subjectName} had no answer to its request to change the in-sync set`;
     case "atMinimum":
       return "the in-sync set was already at its minimum size";
     case "droppedFollower":
-      return `${shownName(statement.follower)} had been silent for ${formatDuration(statement.silence)}, after which ${who} may skip it without the controller's consent`;
+      return `${shownName(statement.follower)} had been silent for ${formatDuration(statement.silence)}, after which ${subjectName} may skip it without the controller's consent`;
     case "removalNotDue":
-      return `${who} gives up on a follower only once it is declared down or lags by ${formatDuration(statement.maxLag)}`;
+      return `${subjectName} gives up on a follower only once it is declared down or lags by ${formatDuration(statement.maxLag)}`;
   }
 }
 

@@ -26,8 +26,8 @@ export interface ControllerContext extends StoryContext {
 
 /** True if the replica's pings arrive, whether or not the replies do. */
 export function isHeard({ controller, facts }: ControllerContext, replica: ReplicaSummary): boolean {
-  const isCut = facts.cuts.some(({ from, to }) => from === replica.replicaId && to === CONTROLLER);
-  return conditionOf(controller) === "up" && isResponsive(replica) && !isCut;
+  const isDisconnected = facts.cuts.some(({ from, to }) => from === replica.replicaId && to === CONTROLLER);
+  return conditionOf(controller) === "up" && isResponsive(replica) && !isDisconnected;
 }
 
 /** True if the replica's pings are answered. */
@@ -89,19 +89,19 @@ export function isRestarted({ past, options }: ControllerContext, { since }: Cou
 export function describeCountdown(context: ControllerContext, countdown: Countdown): string {
   const { options, controller } = context;
   const { kind, replicaId } = countdown;
-  const who = shownName(replicaId);
+  const name = shownName(replicaId);
   const silence = formatDuration(silenceLimitOf(options));
   switch (kind) {
     case "silence":
       return isRestarted(context, countdown)
-        ? `The controller's election restarted ${who}'s timeout of ${silence}.`
-        : `The controller gives up on ${who} after ${silence} of silence.`;
+        ? `The controller's election restarted ${name}'s timeout of ${silence}.`
+        : `The controller gives up on ${name} after ${silence} of silence.`;
     case "lag":
-      return `${shownName(controller.assignment.leader)} gives up on ${who} after ${formatDuration(options.maxLag)} of lag.`;
+      return `${shownName(controller.assignment.leader)} gives up on ${name} after ${formatDuration(options.maxLag)} of lag.`;
     case "lease":
-      return `${who} cannot renew its lease (its permission to lead).`;
+      return `${name} cannot renew its lease (its permission to lead).`;
     case "demotion":
-      return `${who} has heard of its successor, but takes ${formatDuration(options.demoteAfter)} to step down.`;
+      return `${name} has heard of its successor, but takes ${formatDuration(options.demoteAfter)} to step down.`;
   }
 }
 
@@ -113,15 +113,18 @@ export function suggestSkipping({ facts }: ControllerContext, countdown: Wait, q
 export function suggestWatching(context: ControllerContext, question: string): StorySuggestion {
   const step = context.facts.playing ? offerSpeedUp(context, toSeconds(context.options.pingInterval)) : undefined;
   const next = step ? { question, step } : suggestWaiting(context, question, "Watch the controller.");
-  const otherStep = offerNormalSpeed(context);
-  return otherStep ? { ...next, note: "A slow replica or link may delay this.", otherStep } : next;
+  const alternativeButton = offerNormalSpeed(context);
+  return alternativeButton
+    ? { ...next, note: "A slow replica or link may delay this.", otherStep: alternativeButton }
+    : next;
 }
 
 export function suggestRepair({ health }: ControllerContext): StorySuggestion {
   return (
     suggestFix(
       health,
-      (after) => findWritableReplicas(after, "now").length + findWritableReplicas(after, "next").length > 0,
+      (healthAfter) =>
+        findWritableReplicas(healthAfter, "now").length + findWritableReplicas(healthAfter, "next").length > 0,
     ) ?? {
       question: "How can writes resume?",
       step: { label: "Restart run", action: { kind: "restart" } },

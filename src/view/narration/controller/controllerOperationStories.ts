@@ -36,35 +36,37 @@ function narrateChange(
   const recorded = "The controller records each change, and then the leader writes it to the log.";
   if (newcomer === undefined) {
     if (leaving.length === 0) return { sentence: CHANGE_TEXT, reason: recorded, ...next };
-    const isHeld = leaving.some((id) => controller.assignment.inSync.includes(id));
+    const isLeaverInSync = leaving.some((id) => controller.assignment.inSync.includes(id));
     return {
       sentence: pickFittingHeadline(`${formatNames(leaving)} ${isOrAre(leaving)} being removed.`, CHANGE_TEXT),
-      reason: isHeld ? "A replica must leave the in-sync set first, and enough others must be in that set." : recorded,
+      reason: isLeaverInSync
+        ? "A replica must leave the in-sync set first, and enough others must be in that set."
+        : recorded,
       ...next,
     };
   }
-  const about = newcomer.replicaId;
-  const who = nameOf(about);
-  if (!isResponsive(newcomer) || !isConnected(facts.cuts, about, leader.replicaId))
+  const newcomerId = newcomer.replicaId;
+  const name = nameOf(newcomerId);
+  if (!isResponsive(newcomer) || !isConnected(facts.cuts, newcomerId, leader.replicaId))
     return {
-      sentence: `The new replica ${who} is not responding.`,
+      sentence: `The new replica ${name} is not responding.`,
       reason: "It cannot catch up until it responds.",
-      ...suggestRestoring(context, [about]),
+      ...suggestRestoring(context, [newcomerId]),
     };
-  if (newcomer.isEmpty && !controller.connected.includes(about))
+  if (newcomer.isEmpty && !controller.connected.includes(newcomerId))
     return {
-      sentence: `${who} is waiting to join.`,
+      sentence: `${name} is waiting to join.`,
       reason: "An empty replica accepts no data until the controller has answered it.",
-      ...suggestRestoring(context, [about]),
+      ...suggestRestoring(context, [newcomerId]),
     };
-  return learners.includes(about)
+  return learners.includes(newcomerId)
     ? {
-        about,
-        sentence: `${who} is catching up as a learner.`,
+        about: newcomerId,
+        sentence: `${name} is catching up as a learner.`,
         reason: "A learner becomes a full member once it has caught up.",
         ...next,
       }
-    : { sentence: `${who} is waiting to join.`, reason: recorded, ...next };
+    : { sentence: `${name} is waiting to join.`, reason: recorded, ...next };
 }
 
 function narrateCompletedChange(
@@ -86,30 +88,32 @@ function narrateCompletedChange(
 export function narrateOperation(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
   const { group } = context.facts;
   if (group === undefined) return undefined;
-  const [order] = group.orders;
-  if (order === undefined)
-    return narrateMembershipOutcome(context, (_, done) => narrateCompletedChange(context, leader, done));
-  return order.kind === "restarts"
-    ? narrateRollingRestart(context, group, order)
-    : { ...narrateChange(context, leader, order), ...offerCancel(group) };
+  const [request] = group.orders;
+  if (request === undefined)
+    return narrateMembershipOutcome(context, (_, completedRequest) =>
+      narrateCompletedChange(context, leader, completedRequest),
+    );
+  return request.kind === "restarts"
+    ? narrateRollingRestart(context, group, request)
+    : { ...narrateChange(context, leader, request), ...offerCancel(group) };
 }
 
 /** Mentions the operation in progress in the story of an outage, which that operation may have caused. */
 export function withOperation(context: ControllerContext, story: Story): Story {
   const { group, replicas } = context.facts;
-  const order = group?.orders[0];
-  if (group === undefined || order === undefined || story.explains !== "writeOutage") return story;
-  const note = order.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
-  const mayHelp = replicas.some((one) =>
-    order.kind === "restarts"
-      ? !one.alive && one.replicaId === order.stopped.at(-1)
-      : order.joining.includes(one.replicaId) && isInContact(context, one),
+  const request = group?.orders[0];
+  if (group === undefined || request === undefined || story.explains !== "writeOutage") return story;
+  const note = request.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
+  const mayHelp = replicas.some((replica) =>
+    request.kind === "restarts"
+      ? !replica.alive && replica.replicaId === request.stopped.at(-1)
+      : request.joining.includes(replica.replicaId) && isInContact(context, replica),
   );
-  const { step, ...told } = story;
+  const { step, ...storyWithoutStep } = story;
   if (mayHelp && step?.action.kind === "give" && story.otherStep === undefined)
     return {
       ...offerCancel(group),
-      ...told,
+      ...storyWithoutStep,
       ...suggestWaiting(context, "Do writes resume without your help?", note),
       note,
       otherStep: step,

@@ -27,13 +27,13 @@ import {
 
 function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): StorySuggestion {
   const { past, health } = context;
-  const hasTried = (tried: Command["kind"]) => hasExecuted(past, ({ kind }) => kind === tried);
+  const hasTried = (commandKind: Command["kind"]) => hasExecuted(past, ({ kind }) => kind === commandKind);
   if (!hasTried("crash"))
     return {
       question: "What is lost if the leader dies?",
       step: { ...createKillButton(leader.replicaId, "Kill the leader"), key: "k" },
     };
-  const replicaId = health.alive.find((one) => one !== leader && isInSync(context, one))?.replicaId;
+  const replicaId = health.alive.find((replica) => replica !== leader && isInSync(context, replica))?.replicaId;
   if (replicaId !== undefined && !hasTried("pause"))
     return {
       question: `What if ${nameOf(replicaId)} stops responding?`,
@@ -49,7 +49,7 @@ function suggestExperiment(context: ControllerContext, leader: ReplicaSummary): 
       };
 }
 
-function describeNews(context: ControllerContext, leader: ReplicaSummary): string | undefined {
+function describeRecentChange(context: ControllerContext, leader: ReplicaSummary): string | undefined {
   const last = context.past.done.at(-1);
   const { members = [] } = context.controller.group ?? {};
   const running = members.filter(({ status }) => status === "up").length;
@@ -71,27 +71,27 @@ export function narrateControllerTour(context: ControllerContext, leader: Replic
   const { health, controller } = context;
   if (health.total === 1) return narrateHealthyCluster(context, leader);
   const { inSync } = controller.assignment;
-  const who = nameOf(leader.replicaId);
+  const leaderName = nameOf(leader.replicaId);
   const members =
     controller.group && `The controller has ${plural(controller.group.members.length, "member")} (the small squares)`;
   const [rule, detail] =
     inSync.length === 1
       ? [
-          `${who} acknowledges writes immediately.`,
-          `${members ? `${members}, and` : "The controller"} appointed ${who} as leader. ${describeInSyncSet(context)}`,
+          `${leaderName} acknowledges writes immediately.`,
+          `${members ? `${members}, and` : "The controller"} appointed ${leaderName} as leader. ${describeInSyncSet(context)}`,
         ]
       : [
           `Every write waits for ${nameOrCount(inSync)}.`,
           `They form the in-sync set. ${members ? `${members},` : "A controller records that set"} and appoints the leader.`,
         ];
-  const news = describeNews(context, leader) ?? describeLaggingFollowers(context, leader);
-  const sentence = news ?? rule;
+  const newsText = describeRecentChange(context, leader) ?? describeLaggingFollowers(context, leader);
+  const sentence = newsText ?? rule;
   return (
     narrateAutomaticFaults(context, sentence) ??
     narrateMixedEmbeddings(context) ??
     narrateLastFault(context, leader) ?? {
       sentence,
-      reason: news === undefined ? detail : describeInSyncSet(context),
+      reason: newsText === undefined ? detail : describeInSyncSet(context),
       ...compareModesAfterRepair(context),
       ...suggestExperiment(context, leader),
     }

@@ -48,7 +48,10 @@ function describeLostContact({ controller }: ControllerContext, { replicaId }: R
 }
 
 /** Undefined unless a leader that cannot acknowledge writes now will do so once it has dropped its silent followers. */
-function announceDropping({ config, options, health }: ControllerContext, leader: ReplicaSummary): string | undefined {
+function describeUpcomingDrop(
+  { config, options, health }: ControllerContext,
+  leader: ReplicaSummary,
+): string | undefined {
   const { replicaId, awaited = [], lacksFollowers } = leader;
   const remaining = findStoringReplicas(health, leader).filter((id) => awaited.includes(id));
   if (options.dropFollowerAfter === undefined || lacksFollowers || !mayDropFollowers(config)) return undefined;
@@ -72,7 +75,7 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
       question: "How can writes resume?",
       step: createHealButton(),
     };
-  const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
+  const { replicaId } = health.alive.find((replica) => replica !== leader && isInSync(context, replica)) ?? leader;
   const dropped = describeDropped(leader);
   if (dropped !== undefined) return { reason: `${dropped}.`, question: "What happens after recovery?", step: repair };
   return {
@@ -90,9 +93,9 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
 export function narrateLostContact(context: ControllerContext, leader: ReplicaSummary): Story {
   const { health, controller } = context;
   const { group } = controller;
-  const about = leader.replicaId;
+  const subjectId = leader.replicaId;
   const fault = describeLostContact(context, leader);
-  const countdown = findCountdown(context, [about], "lease", "silence");
+  const countdown = findCountdown(context, [subjectId], "lease", "silence");
   const question =
     countdown?.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?";
   const next = group?.election
@@ -102,108 +105,114 @@ export function narrateLostContact(context: ControllerContext, leader: ReplicaSu
       }
     : countdown && { reason: describeCountdown(context, countdown), ...suggestSkipping(context, countdown, question) };
   const shortfall = group && conditionOf(controller) === "noMajority" ? explainLostMajority(group) : undefined;
-  const dropping = announceDropping(context, leader);
+  const dropAnnouncement = describeUpcomingDrop(context, leader);
   if (!canAcknowledgeWrites(health, leader))
     return {
-      about,
+      about: subjectId,
       explains: "writeOutage",
       sentence: describeWaitingWrites(context, leader),
       ...(next ??
-        (dropping
-          ? suggestWaiting(context, "When do writes resume?", `Watch ${nameOf(about)}.`)
+        (dropAnnouncement
+          ? suggestWaiting(context, "When do writes resume?", `Watch ${nameOf(subjectId)}.`)
           : suggestRepair(context))),
-      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : (dropping ?? `${nameOf(about)} cannot change the in-sync set without the controller.`)}`,
+      reason: `${shortfall ?? fault} ${next && !group?.election ? next.reason : (dropAnnouncement ?? `${nameOf(subjectId)} cannot change the in-sync set without the controller.`)}`,
     };
   const dropped = describeDropped(leader);
-  const outlook = next ?? explainUnsupervisedWrites(context, leader);
+  const continuation = next ?? explainUnsupervisedWrites(context, leader);
   const writers = listClientsReaching(health, leader);
   if (writers.length > 0 && isWritingAtRisk(health, leader))
     return {
-      about,
+      about: subjectId,
       explains: "someFailures",
       warnsOfLoss: true,
       sentence: describeWritesAtRisk(writers, health.facts.clients.length),
-      ...outlook,
+      ...continuation,
       reason: dropped ? `${fault} ${dropped}.` : next && !group?.election ? `${fault} ${next.reason}` : fault,
     };
   const effect = describeWrites(context, leader);
   return {
-    about,
+    about: subjectId,
     explains: writers.length > 0 ? "someFailures" : "writeOutage",
     sentence: pickFittingHeadline(`${fault} ${effect}`, effect),
-    ...outlook,
-    reason: shortfall === undefined ? outlook.reason : `${shortfall} ${outlook.reason}`,
+    ...continuation,
+    reason: shortfall === undefined ? continuation.reason : `${shortfall} ${continuation.reason}`,
   };
 }
 
 /** Offers whatever makes a running, deposed leader step down. */
-function suggestDemotion(context: ControllerContext, deposed: ReplicaSummary, question: string): StorySuggestion {
+function suggestDemotion(context: ControllerContext, deposedLeader: ReplicaSummary, question: string): StorySuggestion {
   const { health, controller, facts } = context;
-  const countdown = findCountdown(context, [deposed.replicaId], "demotion", "lease");
+  const countdown = findCountdown(context, [deposedLeader.replicaId], "demotion", "lease");
   if (countdown !== undefined) return suggestSkipping(context, countdown, question);
-  const willHear =
-    isInContact(context, deposed) ||
-    findReachableReplicas(health, deposed).some((one) => isResponsive(one) && one.term > deposed.term);
-  if (!willHear && facts.cuts.length > 0) return { question, step: createHealButton() };
-  if (!willHear && controller.group?.election) return suggestSkipping(context, controller.group.election, question);
-  if (!willHear && conditionOf(controller) !== "up") return { question, step: findReconnectButton(context, deposed) };
+  const willLearnOfDemotion =
+    isInContact(context, deposedLeader) ||
+    findReachableReplicas(health, deposedLeader).some(
+      (replica) => isResponsive(replica) && replica.term > deposedLeader.term,
+    );
+  if (!willLearnOfDemotion && facts.cuts.length > 0) return { question, step: createHealButton() };
+  if (!willLearnOfDemotion && controller.group?.election)
+    return suggestSkipping(context, controller.group.election, question);
+  if (!willLearnOfDemotion && conditionOf(controller) !== "up")
+    return { question, step: findReconnectButton(context, deposedLeader) };
   return suggestWatching(context, question);
 }
 
 /** The story while a deposed leader waits for no replica that would reject its term. */
-export function narrateUnfencedLeader(context: ControllerContext, deposed: ReplicaSummary): Story {
-  const about = deposed.replicaId;
-  const demotion = findCountdown(context, [about], "demotion");
-  const dropped = describeDropped(deposed);
+export function narrateUnfencedLeader(context: ControllerContext, deposedLeader: ReplicaSummary): Story {
+  const subjectId = deposedLeader.replicaId;
+  const demotion = findCountdown(context, [subjectId], "demotion");
+  const dropped = describeDropped(deposedLeader);
   const successor = nameOf(context.controller.assignment.leader);
-  const unaware = dropped
+  const unawareText = dropped
     ? `${dropped}. That puts its writes at risk, because ${successor} now leads.`
-    : `${nameOf(about)} doesn't know that the controller has appointed ${successor}.`;
+    : `${nameOf(subjectId)} doesn't know that the controller has appointed ${successor}.`;
   return {
-    about,
+    about: subjectId,
     explains: "someFailures",
-    sentence: `${nameOf(about)} was replaced, but can still acknowledge writes.`,
-    reason: demotion ? describeCountdown(context, demotion) : unaware,
+    sentence: `${nameOf(subjectId)} was replaced, but can still acknowledge writes.`,
+    reason: demotion ? describeCountdown(context, demotion) : unawareText,
     ...(dropped && { warnsOfLoss: true }),
-    ...suggestDemotion(context, deposed, "What becomes of those writes?"),
+    ...suggestDemotion(context, deposedLeader, "What becomes of those writes?"),
   };
 }
 
-/** The story while `leader` works and no client can complete a write on `deposed`. */
+/** The story while `leader` works and no client can complete a write on `deposedLeader`. */
 export function narrateFencedLeader(
   context: ControllerContext,
   leader: ReplicaSummary,
-  deposed: ReplicaSummary,
+  deposedLeader: ReplicaSummary,
 ): Story {
-  const who = nameOf(deposed.replicaId);
-  const told = {
-    about: deposed.replicaId,
+  const deposedName = nameOf(deposedLeader.replicaId);
+  const baseStory = {
+    about: deposedLeader.replicaId,
     explains: "someFailures",
     sentence: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
   } as const;
-  if (!isResponsive(deposed))
+  if (!isResponsive(deposedLeader))
     return {
-      ...told,
-      reason: `${who} is paused, and still thinks it is the leader.`,
-      ...suggestRecovery(context, deposed, false),
+      ...baseStory,
+      reason: `${deposedName} is paused, and still thinks it is the leader.`,
+      ...suggestRecovery(context, deposedLeader, false),
     };
-  const dropping = canAcknowledgeWrites(context.health, deposed) ? undefined : announceDropping(context, deposed);
-  if (dropping !== undefined && !isInContact(context, deposed))
+  const dropAnnouncement = canAcknowledgeWrites(context.health, deposedLeader)
+    ? undefined
+    : describeUpcomingDrop(context, deposedLeader);
+  if (dropAnnouncement !== undefined && !isInContact(context, deposedLeader))
     return {
-      ...told,
-      reason: `${who} still acts as leader. ${dropping}`,
-      ...suggestWaiting(context, `What does ${who} do then?`, `Watch ${who}.`),
+      ...baseStory,
+      reason: `${deposedName} still acts as leader. ${dropAnnouncement}`,
+      ...suggestWaiting(context, `What does ${deposedName} do then?`, `Watch ${deposedName}.`),
     };
-  const obstacle = canAcknowledgeWrites(context.health, deposed)
+  const obstacle = canAcknowledgeWrites(context.health, deposedLeader)
     ? "no client can reach it"
-    : deposed.lacksFollowers
+    : deposedLeader.lacksFollowers
       ? "hears too few followers to accept a write"
       : "cannot get its in-sync set to confirm a write";
   return (
-    narrateStaleAnswer(context, deposed) ?? {
-      ...told,
-      reason: `${who} still acts as leader, but ${obstacle}.`,
-      ...suggestDemotion(context, deposed, `What makes ${who} step down?`),
+    narrateStaleAnswer(context, deposedLeader) ?? {
+      ...baseStory,
+      reason: `${deposedName} still acts as leader, but ${obstacle}.`,
+      ...suggestDemotion(context, deposedLeader, `What makes ${deposedName} step down?`),
     }
   );
 }

@@ -44,51 +44,57 @@ import {
 import { describeDropped } from "./droppedFollowerText.ts";
 
 /** The awaited replicas that cannot store a write. */
-function findMissing({ health }: ControllerContext, leader: ReplicaSummary): readonly ReplicaId[] {
-  const storing = findStoringReplicas(health, leader);
-  return (leader.awaited ?? []).filter((id) => !storing.includes(id));
+function findMissingAcknowledgers({ health }: ControllerContext, leader: ReplicaSummary): readonly ReplicaId[] {
+  const storingIds = findStoringReplicas(health, leader);
+  return (leader.awaited ?? []).filter((id) => !storingIds.includes(id));
 }
 
 /** A clause such as "r2 and r3 are paused". Replicas with different faults are just "unavailable". */
-function describeAbsence({ facts }: ControllerContext, leader: ReplicaSummary, absent: readonly ReplicaId[]): string {
+function describeAbsence(
+  { facts }: ControllerContext,
+  leader: ReplicaSummary,
+  absentIds: readonly ReplicaId[],
+): string {
   const faults = facts.replicas
-    .filter(({ replicaId }) => absent.includes(replicaId))
-    .map((one) => {
-      if (!isResponsive(one)) return one.alive ? "paused" : "down";
-      if (!isConnected(facts.cuts, leader.replicaId, one.replicaId)) return `cut off from ${nameOf(leader.replicaId)}`;
-      return one.conditions.refusesWrites ? "rejecting writes" : "unavailable";
+    .filter(({ replicaId }) => absentIds.includes(replicaId))
+    .map((replica) => {
+      if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
+      if (!isConnected(facts.cuts, leader.replicaId, replica.replicaId))
+        return `cut off from ${nameOf(leader.replicaId)}`;
+      return replica.conditions.refusesWrites ? "rejecting writes" : "unavailable";
     });
-  const names = absent.length > 2 ? capitalize(formatReplicaCount(absent.length)) : nameOrCount(absent);
-  return `${names} ${isOrAre(absent)} ${new Set(faults).size === 1 ? faults[0] : "unavailable"}`;
+  const names = absentIds.length > 2 ? capitalize(formatReplicaCount(absentIds.length)) : nameOrCount(absentIds);
+  return `${names} ${isOrAre(absentIds)} ${new Set(faults).size === 1 ? faults[0] : "unavailable"}`;
 }
 
 export function describeWaitingWrites(context: ControllerContext, leader: ReplicaSummary): string {
   if (!isReachableByClient(context.health, leader))
     return `No client can reach the leader ${nameOf(leader.replicaId)}.`;
-  const missing = findMissing(context, leader);
-  return `Writes are waiting for ${missing.length === 0 ? "the in-sync set to grow" : nameOrCount(missing)}.`;
+  const missingIds = findMissingAcknowledgers(context, leader);
+  return `Writes are waiting for ${missingIds.length === 0 ? "the in-sync set to grow" : nameOrCount(missingIds)}.`;
 }
 
 /** The story while `minFollowers` makes `leader` refuse writes. */
 export function narrateTooFewFollowers(context: ControllerContext, leader: ReplicaSummary): Story {
   const { health, config, facts } = context;
   const minimum = minFollowersOf(config);
-  const heard = findReachableReplicas(health, leader).filter(isResponsive);
-  const absent = listReplicaIds(health.facts.replicas.filter((one) => !heard.includes(one)));
+  const reachableReplicas = findReachableReplicas(health, leader).filter(isResponsive);
+  const absentIds = listReplicaIds(health.facts.replicas.filter((replica) => !reachableReplicas.includes(replica)));
   const countdown = findCountdown(context, [leader.replicaId], "silence", "lease");
   const rule = `It accepts writes only while at least ${spellQuantity(minimum, "follower answers", "followers answer")}.`;
-  const wait = context.controller.group?.election ?? countdown;
-  const isAboutToHear =
-    heard.length > minimum || facts.replicas.some((one) => one.membership === "learner" && isResponsive(one));
+  const pendingWait = context.controller.group?.election ?? countdown;
+  const expectsMoreReplicas =
+    reachableReplicas.length > minimum ||
+    facts.replicas.some((replica) => replica.membership === "learner" && isResponsive(replica));
   return {
     about: leader.replicaId,
     explains: "writeOutage",
     sentence: `${nameOf(leader.replicaId)} refuses writes: it hears too few followers.`,
-    reason: absent.length === 0 ? rule : `${rule} ${describeAbsence(context, leader, absent)}.`,
-    ...(isAboutToHear
+    reason: absentIds.length === 0 ? rule : `${rule} ${describeAbsence(context, leader, absentIds)}.`,
+    ...(expectsMoreReplicas
       ? suggestWaiting(context, "When do writes resume?", "A follower is about to answer.")
-      : wait
-        ? suggestSkipping(context, wait, "Can another replica take over?")
+      : pendingWait
+        ? suggestSkipping(context, pendingWait, "Can another replica take over?")
         : suggestRepair(context)),
   };
 }
@@ -96,16 +102,18 @@ export function narrateTooFewFollowers(context: ControllerContext, leader: Repli
 /** The story while `leader` cannot acknowledge writes. */
 export function narrateWaitingWrites(context: ControllerContext, leader: ReplicaSummary): Story {
   const { health, config, controller } = context;
-  const who = nameOf(leader.replicaId);
-  const storing = findStoringReplicas(health, leader);
-  const missing = findMissing(context, leader);
+  const leaderName = nameOf(leader.replicaId);
+  const storingIds = findStoringReplicas(health, leader);
+  const missingIds = findMissingAcknowledgers(context, leader);
   const minimum = `A write needs at least ${formatReplicaCount(minimumInSync(config))} in the in-sync set.`;
   // `minFollowers` has its own timeout, and its own story once that has run out.
-  const lacksOnlyFollowers = storing.length <= minFollowersOf(config) && storing.length >= minimumInSync(config);
-  if (!health.rules.canAcknowledge(leader.replicaId, storing) && !lacksOnlyFollowers) {
-    const absent = listReplicaIds(health.facts.replicas).filter((id) => !storing.includes(id));
+  const lacksOnlyFollowers = storingIds.length <= minFollowersOf(config) && storingIds.length >= minimumInSync(config);
+  if (!health.rules.canAcknowledge(leader.replicaId, storingIds) && !lacksOnlyFollowers) {
+    const absentIds = listReplicaIds(health.facts.replicas).filter((id) => !storingIds.includes(id));
     const cause =
-      absent.length > 0 ? describeAbsence(context, leader, absent) : "Joining it takes contact with the controller";
+      absentIds.length > 0
+        ? describeAbsence(context, leader, absentIds)
+        : "Joining it takes contact with the controller";
     return {
       explains: "writeOutage",
       sentence: "Writes have stopped: too few replicas are available.",
@@ -113,107 +121,111 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
       ...suggestRepair(context),
     };
   }
-  const told = { explains: "writeOutage", sentence: describeWaitingWrites(context, leader) } as const;
-  if (missing.length === 0) return { ...told, reason: minimum, ...suggestWatching(context, "When do writes resume?") };
-  const absence = describeAbsence(context, leader, missing);
-  const areInSet = missing.every((id) => controller.assignment.inSync.includes(id));
-  const fault = `${absence}${areInSet ? ", but still in the in-sync set" : ""}.`;
-  const question = `Can ${who} continue ${storing.length === 1 ? "alone" : `without ${missing.length === 1 ? nameOrCount(missing) : "them"}`}?`;
+  const baseStory = { explains: "writeOutage", sentence: describeWaitingWrites(context, leader) } as const;
+  if (missingIds.length === 0)
+    return { ...baseStory, reason: minimum, ...suggestWatching(context, "When do writes resume?") };
+  const absence = describeAbsence(context, leader, missingIds);
+  const areMissingInSync = missingIds.every((id) => controller.assignment.inSync.includes(id));
+  const fault = `${absence}${areMissingInSync ? ", but still in the in-sync set" : ""}.`;
+  const question = `Can ${leaderName} continue ${storingIds.length === 1 ? "alone" : `without ${missingIds.length === 1 ? nameOrCount(missingIds) : "them"}`}?`;
   // The leader drops a replica that is being removed without waiting for a timeout.
-  const order = context.facts.group?.orders[0];
-  const staying = missing.filter((id) => order?.kind !== "members" || !order.leaving.includes(id));
-  const countdown = findCountdown(context, staying, "silence", "lag");
+  const request = context.facts.group?.orders[0];
+  const stayingIds = missingIds.filter((id) => request?.kind !== "members" || !request.leaving.includes(id));
+  const countdown = findCountdown(context, stayingIds, "silence", "lag");
   if (countdown === undefined)
     return {
-      ...told,
-      reason: `${fault} ${who} ${context.options.inSyncChanges === "nextLoop" ? `reviews the set only every ${formatDuration(context.options.pingInterval)}` : "needs the controller to change the set"}.`,
+      ...baseStory,
+      reason: `${fault} ${leaderName} ${context.options.inSyncChanges === "nextLoop" ? `reviews the set only every ${formatDuration(context.options.pingInterval)}` : "needs the controller to change the set"}.`,
       ...suggestWatching(context, question),
     };
   return {
-    ...told,
-    reason: `${missing.length === 1 ? fault : `${absence}.`} ${describeCountdown(context, countdown)}`,
+    ...baseStory,
+    reason: `${missingIds.length === 1 ? fault : `${absence}.`} ${describeCountdown(context, countdown)}`,
     ...suggestSkipping(context, countdown, question),
   };
 }
 
-/** Undefined unless the previous leader is among the `absent`, nothing was lost and nothing has failed since. */
+/** Undefined unless the previous leader is among the `absentIds`, nothing was lost and nothing has failed since. */
 function narrateFailover(
   context: ControllerContext,
   leader: ReplicaSummary,
-  absent: readonly ReplicaId[],
+  absentIds: readonly ReplicaId[],
 ): Story | undefined {
   const { past, losses } = context;
   const appointment = findAppointment(context);
-  if (appointment?.cause !== "down" || !absent.includes(appointment.previous) || losses.total > 0) return undefined;
+  if (appointment?.cause !== "down" || !absentIds.includes(appointment.previous) || losses.total > 0) return undefined;
   if (past.done.some(({ command, event }) => disablesReplica(command) && event.sequence > appointment.event.sequence))
     return undefined;
-  const who = nameOf(leader.replicaId);
+  const leaderName = nameOf(leader.replicaId);
   const start = findElectionWin(past, leader.replicaId);
   return {
-    sentence: `${who} is the new leader. Nothing was lost.`,
+    sentence: `${leaderName} is the new leader. Nothing was lost.`,
     reason: appointment.isUnclean
-      ? `That was luck: ${who} was outside the in-sync set, so writes did not wait for it.`
-      : `The controller chose ${who} from the in-sync set${mayDropFollowers(context.config) ? "" : ", whose members have every acknowledged write"}.`,
+      ? `That was luck: ${leaderName} was outside the in-sync set, so writes did not wait for it.`
+      : `The controller chose ${leaderName} from the in-sync set${mayDropFollowers(context.config) ? "" : ", whose members have every acknowledged write"}.`,
     readsLogs: true,
-    ...(start && { more: createExplainButton(`Why ${who}?`, start) }),
+    ...(start && { more: createExplainButton(`Why ${leaderName}?`, start) }),
   };
 }
 
 /** The story while writes continue without some followers. Undefined if all are available. */
 export function narrateAbsentFollowers(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
   const { health, facts, controller } = context;
-  const away = groupUnavailable(health, leader);
-  const absent = listReplicaIds([...away.dead, ...away.cutOff, ...away.paused, ...away.refusing]).toSorted(
-    (a, b) => a - b,
-  );
-  if (absent.length === 0) return undefined;
-  const stale = away.cutOff[0] && narrateStaleAnswer(context, away.cutOff[0]);
+  const unavailable = groupUnavailable(health, leader);
+  const absentIds = listReplicaIds([
+    ...unavailable.dead,
+    ...unavailable.cutOff,
+    ...unavailable.paused,
+    ...unavailable.refusing,
+  ]).toSorted((a, b) => a - b);
+  if (absentIds.length === 0) return undefined;
+  const stale = unavailable.cutOff[0] && narrateStaleAnswer(context, unavailable.cutOff[0]);
   if (stale !== undefined) return stale;
-  const blocked = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
+  const blockedClients = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
   const effect = describeWrites(context, leader);
   const dropped = describeDropped(leader);
-  const copies = dropped
+  const inSyncText = dropped
     ? `${dropped}.`
     : controller.assignment.inSync.length === 1
       ? "A write is acknowledged with a single copy."
       : "A write waits only for that set.";
-  const told = (blocked.length === 0 ? narrateFailover(context, leader, absent) : undefined) ?? {
-    sentence: pickFittingHeadline(`${describeAbsence(context, leader, absent)}. ${effect}`, effect),
-    reason: `${describeInSyncSet(context)} ${blocked.length === 0 ? copies : `${formatClientsByReplica(blocked, facts.clients)} cannot reach the leader ${nameOf(leader.replicaId)}.`}`,
+  const baseStory = (blockedClients.length === 0 ? narrateFailover(context, leader, absentIds) : undefined) ?? {
+    sentence: pickFittingHeadline(`${describeAbsence(context, leader, absentIds)}. ${effect}`, effect),
+    reason: `${describeInSyncSet(context)} ${blockedClients.length === 0 ? inSyncText : `${formatClientsByReplica(blockedClients, facts.clients)} cannot reach the leader ${nameOf(leader.replicaId)}.`}`,
   };
   return {
     explains: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
-    ...told,
-    ...suggestForUnavailable(context, away),
+    ...baseStory,
+    ...suggestForUnavailable(context, unavailable),
   };
 }
 
 /** The story for followers that reach the leader but not the controller. Undefined if there is none. */
 export function narrateUnheardFollowers(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
   const { health, controller } = context;
-  const unheard = listReplicaIds(health.alive.filter((one) => !isInContact(context, one)));
-  if (unheard.length === 0) return undefined;
-  const names = unheard.length > 2 ? capitalize(formatReplicaCount(unheard.length)) : nameOrCount(unheard);
-  const fault = `${names} ${isOrAre(unheard)} cut off from the controller.`;
-  const told = {
+  const silentIds = listReplicaIds(health.alive.filter((replica) => !isInContact(context, replica)));
+  if (silentIds.length === 0) return undefined;
+  const names = silentIds.length > 2 ? capitalize(formatReplicaCount(silentIds.length)) : nameOrCount(silentIds);
+  const fault = `${names} ${isOrAre(silentIds)} cut off from the controller.`;
+  const baseStory = {
     explains: "someFailures",
     sentence: pickFittingHeadline(`${fault} ${describeWrites(context, leader)}`, fault),
   } as const;
-  const countdown = findCountdown(context, unheard, "silence");
+  const countdown = findCountdown(context, silentIds, "silence");
   if (countdown !== undefined)
     return {
-      ...told,
+      ...baseStory,
       reason: describeCountdown(context, countdown),
       ...suggestSkipping(context, countdown, "Does the in-sync set change?"),
     };
-  const down = unheard.filter((id) => controller.down.includes(id));
-  const belief =
-    down.length === 0
+  const declaredDownIds = silentIds.filter((id) => controller.down.includes(id));
+  const controllerViewText =
+    declaredDownIds.length === 0
       ? "Pings arrive, but the replies are dropped."
-      : `The controller wrongly believes that ${nameOrCount(down)} ${isOrAre(down)} down.`;
+      : `The controller wrongly believes that ${nameOrCount(declaredDownIds)} ${isOrAre(declaredDownIds)} down.`;
   return {
-    ...told,
-    reason: `${belief} ${describeInSyncSet(context)}`,
+    ...baseStory,
+    reason: `${controllerViewText} ${describeInSyncSet(context)}`,
     question: "What happens when the partition heals?",
     step: createHealButton(),
   };
@@ -222,15 +234,16 @@ export function narrateUnheardFollowers(context: ControllerContext, leader: Repl
 /** The story while every replica is available, but the set is smaller than the mode asks for. */
 export function narrateRejoining(context: ControllerContext): Story | undefined {
   const { health, controller, config } = context;
-  const outside = health.alive.filter((one) => !isInSync(context, one));
-  if (outside.length === 0 || controller.assignment.inSync.length >= replicasToAcknowledge(config)) return undefined;
+  const outOfSyncReplicas = health.alive.filter((replica) => !isInSync(context, replica));
+  if (outOfSyncReplicas.length === 0 || controller.assignment.inSync.length >= replicasToAcknowledge(config))
+    return undefined;
   return {
     explains: "strayRequests",
     sentence: pickFittingHeadline(
-      `${formatReplicaNames(outside)} ${isOrAre(outside)} outside the in-sync set.`,
+      `${formatReplicaNames(outOfSyncReplicas)} ${isOrAre(outOfSyncReplicas)} outside the in-sync set.`,
       "Most followers are outside the in-sync set.",
     ),
-    reason: outside.some(({ isEmpty }) => isEmpty)
+    reason: outOfSyncReplicas.some(({ isEmpty }) => isEmpty)
       ? "A replica that has lost its data must copy it from the leader again."
       : "A follower must catch up with the leader before it can join the set.",
     ...suggestWatching(context, "How long does that take?"),

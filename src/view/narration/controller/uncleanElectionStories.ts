@@ -16,15 +16,15 @@ function suggestRemedy(context: ControllerContext): StorySuggestion {
       question: "What if writes waited for every replica?",
       step: createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" }),
     };
-  const loss = findRecentLoss(context.past);
-  const next = loss
-    ? suggestExplainingLoss(loss)
+  const lossEvent = findRecentLoss(context.past);
+  const next = lossEvent
+    ? suggestExplainingLoss(lossEvent)
     : { question: "Which guarantees still hold?", step: createGuaranteesButton() };
   const appointment = findAppointment(context);
   if (appointment?.isUnclean !== true) return next;
-  const remedy = appointment.cause === "promote" ? "Without a promotion" : "With unclean elections off";
+  const remedyPhrase = appointment.cause === "promote" ? "Without a promotion" : "With unclean elections off";
   const isSufficient = appointment.cause !== "promote" || context.options.uncleanElection !== true;
-  return isSufficient ? { ...next, note: `${remedy}, only an in-sync replica can take over.` } : next;
+  return isSufficient ? { ...next, note: `${remedyPhrase}, only an in-sync replica can take over.` } : next;
 }
 
 /** Undefined unless an earlier leader's last change was to stop waiting for `leader`. */
@@ -46,14 +46,14 @@ export function narrateLossWithController(context: ControllerContext, leader: Re
   const appointment = story && findAppointment(context);
   if (story === undefined) return undefined;
   if (appointment?.isUnclean !== true) return { ...story, ...explainDroppedSuccessor(context, leader) };
-  const how = appointment.cause === "promote" ? "promoted" : "appointed";
+  const verb = appointment.cause === "promote" ? "promoted" : "appointed";
   const { facts } = context;
   const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
-  const held = holders.length === 1 ? ` Only ${formatReplicaNames(holders)} has the missing data.` : "";
+  const holderText = holders.length === 1 ? ` Only ${formatReplicaNames(holders)} has the missing data.` : "";
   const note = describeLateLosses(facts.requests);
   return {
     ...(note && { note: `Of the losses, ${note}` }),
     ...story,
-    reason: `${nameOf(leader.replicaId)} was ${how} from outside the in-sync set (an unclean election).${held}`,
+    reason: `${nameOf(leader.replicaId)} was ${verb} from outside the in-sync set (an unclean election).${holderText}`,
   };
 }

@@ -21,12 +21,12 @@ const MAX_FOLLOW_UP_CLAUSES = 6;
 type SharedReasons = readonly [Reason, ...Reason[]];
 
 /** Gives the name and id of an item when it is first mentioned, and only the name later. */
-function createItemNamer(context: NarrationContext): (id: string, written?: string) => string {
-  const known = new Set<string>();
-  return (id, written) => {
-    if (known.has(id)) return formatItemName(id, context, written);
-    known.add(id);
-    return formatItem(id, context, written);
+function createItemNamer(context: NarrationContext): (id: string, writtenName?: string) => string {
+  const namedIds = new Set<string>();
+  return (id, writtenName) => {
+    if (namedIds.has(id)) return formatItemName(id, context, writtenName);
+    namedIds.add(id);
+    return formatItem(id, context, writtenName);
   };
 }
 
@@ -41,50 +41,51 @@ interface ClauseContext {
   readonly goesOn: boolean;
 }
 
-function isFact({ claim }: Reason, kind: ClusterEvent["fact"]["kind"]): boolean {
+function isEventOfKind({ claim }: Reason, kind: ClusterEvent["fact"]["kind"]): boolean {
   return claim.kind === "fact" && claim.fact.fact.kind === kind;
 }
 
-function whoOf(fact: ClusterEvent): string {
-  if (fact.source === "world") return "";
-  return shownName(fact.source === "replica" ? fact.replicaId : fact.clientId);
+function nameActor(event: ClusterEvent): string {
+  if (event.source === "world") return "";
+  return shownName(event.source === "replica" ? event.replicaId : event.clientId);
 }
 
 /** The candidate in a clause about a vote: "it" when the previous clause has just named the candidate. */
 function voteFor({ candidate, term }: { readonly candidate: ReplicaId; readonly term: Term }, parent?: Reason): string {
-  const isNamed = parent !== undefined && (isFact(parent, "becameLeader") || isFact(parent, "electionStarted"));
+  const isNamed =
+    parent !== undefined && (isEventOfKind(parent, "becameLeader") || isEventOfKind(parent, "electionStarted"));
   return isNamed ? "it" : `${shownName(candidate)} in term ${term}`;
 }
 
 /** The clause for an event, when it differs from the event's sentence in the feed. */
-function factClause(told: ClusterEvent, { names: items, parent }: ClauseContext): string | undefined {
-  const { fact } = told;
-  const who = whoOf(told);
+function eventClause(event: ClusterEvent, { names: items, parent }: ClauseContext): string | undefined {
+  const { fact } = event;
+  const subjectName = nameActor(event);
   switch (fact.kind) {
     case "writeLost":
       return `the acknowledged write of ${items(fact.id)} is lost`;
     case "writeAcknowledged": {
       const { operation, latency } = fact;
-      if (parent !== undefined && isFact(parent, "writeLost")) {
-        return `${who} received the acknowledgement after ${formatDuration(latency)}`;
+      if (parent !== undefined && isEventOfKind(parent, "writeLost")) {
+        return `${subjectName} received the acknowledgement after ${formatDuration(latency)}`;
       }
       const item = items(operation.id, getWrittenName(operation));
-      return `${who}'s ${operation.kind} of ${item} was acknowledged after ${formatDuration(latency)}`;
+      return `${subjectName}'s ${operation.kind} of ${item} was acknowledged after ${formatDuration(latency)}`;
     }
     case "writeUnknown":
-      return `${who} was not told whether its ${fact.operation.kind} of ${items(fact.operation.id, getWrittenName(fact.operation))} took effect`;
+      return `${subjectName} was not told whether its ${fact.operation.kind} of ${items(fact.operation.id, getWrittenName(fact.operation))} took effect`;
     case "becameLeader":
-      return `${who} became leader in term ${fact.term}`;
+      return `${subjectName} became leader in term ${fact.term}`;
     case "declaredDown":
       return fact.cause === "silence" ? `the controller declared ${shownName(fact.replicaId)} down` : undefined;
     case "inSyncChanged":
       return `the controller ${describeInSyncChange(fact)}`;
     case "voteGranted":
-      return `${who} ${fact.preVote ? "would vote" : "voted"} for ${voteFor(fact, parent)}`;
+      return `${subjectName} ${fact.preVote ? "would vote" : "voted"} for ${voteFor(fact, parent)}`;
     case "electionStarted":
       return fact.preVote
-        ? `${who} asked whether it could win term ${fact.term}`
-        : `${who} asked for votes in term ${fact.term}`;
+        ? `${subjectName} asked whether it could win term ${fact.term}`
+        : `${subjectName} asked for votes in term ${fact.term}`;
     default:
       return undefined;
   }
@@ -110,90 +111,91 @@ function committedClause({ who, index, copies }: Extract<Claim, { kind: "committ
 }
 
 /** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
-function itsClause(
+function silenceClause(
   claim: Extract<Claim, { kind: "silence" | "failedElections" }>,
   { parent, context }: ClauseContext,
 ): string {
-  const words = describeClaim(claim, context);
-  const who = formatAddress(claim.who);
-  const isNamed = parent !== undefined && (isFact(parent, "electionStarted") || isFact(parent, "declaredDown"));
-  return isNamed && words.startsWith(`${who} `) ? `it${words.slice(who.length)}` : words;
+  const text = describeClaim(claim, context);
+  const subjectName = formatAddress(claim.who);
+  const isNamed =
+    parent !== undefined && (isEventOfKind(parent, "electionStarted") || isEventOfKind(parent, "declaredDown"));
+  return isNamed && text.startsWith(`${subjectName} `) ? `it${text.slice(subjectName.length)}` : text;
 }
 
-function askedClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
+function requestClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
   if (claim.id === "") return describeClaim(claim, context);
   const verb = { put: "write", delete: "delete", get: "read", search: "search" }[claim.what];
   return `${shownName(claim.client)} asked to ${verb} ${items(claim.id)}`;
 }
 
-function clause(reason: Reason, telling: ClauseContext): string {
+function clause(reason: Reason, clauseContext: ClauseContext): string {
   const { claim } = reason;
   switch (claim.kind) {
     case "fact":
-      return factClause(claim.fact, telling) ?? describeClaim(claim, telling.context);
+      return eventClause(claim.fact, clauseContext) ?? describeClaim(claim, clauseContext.context);
     case "lost":
-      return describeLostMessages(claim, telling.goesOn);
+      return describeLostMessages(claim, clauseContext.goesOn);
     case "silence":
     case "failedElections":
-      return itsClause(claim, telling);
+      return silenceClause(claim, clauseContext);
     case "unapplied":
-      return unappliedClause(claim, telling.names);
+      return unappliedClause(claim, clauseContext.names);
     case "committed":
       return committedClause(claim);
     case "asked":
-      return askedClause(claim, telling);
+      return requestClause(claim, clauseContext);
     default:
-      return describeClaim(claim, telling.context);
+      return describeClaim(claim, clauseContext.context);
   }
 }
 
 /** A short reference to an event that was mentioned before. */
-function referBackToEvent(told: ClusterEvent): string | undefined {
-  const who = whoOf(told);
-  switch (told.fact.kind) {
+function referBackToEvent(event: ClusterEvent): string | undefined {
+  const subjectName = nameActor(event);
+  switch (event.fact.kind) {
     case "becameLeader":
-      return `${who} became leader`;
+      return `${subjectName} became leader`;
     case "voteGranted":
-      return told.fact.preVote ? `${who} would` : `${who} voted`;
+      return event.fact.preVote ? `${subjectName} would` : `${subjectName} voted`;
     case "leaderAppointed":
-      return `${shownName(told.fact.leader)} was appointed`;
+      return `${shownName(event.fact.leader)} was appointed`;
     case "declaredDown":
-      return `the controller considered ${shownName(told.fact.replicaId)} down`;
+      return `the controller considered ${shownName(event.fact.replicaId)} down`;
     case "declaredUp":
-      return `${shownName(told.fact.replicaId)} was heard again`;
+      return `${shownName(event.fact.replicaId)} was heard again`;
     case "inSyncChanged":
       return "the controller changed the set";
     case "takeoverStarted":
-      return `${who} is taking over`;
+      return `${subjectName} is taking over`;
     case "voteRefused":
-      return `${who} rejected the request`;
+      return `${subjectName} rejected the request`;
     case "electionStarted":
-      return `${who} asked`;
+      return `${subjectName} asked`;
     case "steppedDown":
-      return `${who} stepped down`;
+      return `${subjectName} stepped down`;
     case "rolledBack":
-      return `${who} rolled back`;
+      return `${subjectName} rolled back`;
     case "leaderHeard":
-      return `${who} follows`;
+      return `${subjectName} follows`;
     case "writeAcknowledged":
-      return `${who} received it`;
+      return `${subjectName} received it`;
     case "writeRefused":
-      return `${who} rejected it`;
+      return `${subjectName} rejected it`;
     default:
       return undefined;
   }
 }
 
 function referBackToLoss({ count, to }: Extract<Claim, { kind: "lost" }>, isNext: boolean): string {
-  const what = count === 1 ? "message" : "messages";
-  const who = isNext ? (count === 1 ? "it" : "they") : `the ${what} to ${formatAddress(to)}`;
-  return `${who} ${count === 1 ? "was" : "were"} lost`;
+  const noun = count === 1 ? "message" : "messages";
+  const subject = isNext ? (count === 1 ? "it" : "they") : `the ${noun} to ${formatAddress(to)}`;
+  return `${subject} ${count === 1 ? "was" : "were"} lost`;
 }
 
 /** A short reference to reasons that were mentioned before, as a subject. It is even shorter directly after them. */
-function referBack([first, ...more]: SharedReasons, isNext: boolean): string {
+function referBack([first, ...otherReasons]: SharedReasons, isNext: boolean): string {
   const { claim } = first;
-  if (more.length > 0) return isPreVote(first) ? "they would" : "they voted";
+  if (otherReasons.length > 0) return isPreVote(first) ? "they would" : "they voted";
   switch (claim.kind) {
     case "fact":
       return referBackToEvent(claim.fact) ?? "that happened";
@@ -245,9 +247,9 @@ function keyOf({ claim, event, flight }: Reason): string {
 class ParagraphBuilder {
   readonly #context: NarrationContext;
   readonly #names: Names;
-  readonly #mentioned = new Set<string>();
+  readonly #mentionedKeys = new Set<string>();
   readonly #sentences: string[] = [];
-  #left = MAX_FOLLOW_UP_CLAUSES;
+  #remainingClauses = MAX_FOLLOW_UP_CLAUSES;
 
   constructor(context: NarrationContext) {
     this.#context = context;
@@ -255,51 +257,57 @@ class ParagraphBuilder {
   }
 
   of(root: Reason): string {
-    this.#mentioned.add(keyOf(root));
+    this.#mentionedKeys.add(keyOf(root));
     const groups = this.#takeUnmentioned(root.because);
     if (groups.length === 0) return `${capitalize(describeClaim(root.claim, this.#context))}.`;
     const subject = clause(root, { context: this.#context, names: this.#names, goesOn: true });
-    this.#sentences.push(capitalize(`${subject}, because ${this.#because(groups, root)}`));
+    this.#sentences.push(capitalize(`${subject}, because ${this.#joinCauses(groups, root)}`));
     for (const group of groups) this.#explain(group, groups.length === 1);
     return `${this.#sentences.join(". ")}.`;
   }
 
   #isUnmentioned(reason: Reason): boolean {
-    return reason.claim.kind !== "earlier" && !reason.isRepeated && !this.#mentioned.has(keyOf(reason));
+    return reason.claim.kind !== "earlier" && !reason.isRepeated && !this.#mentionedKeys.has(keyOf(reason));
   }
 
   /** The reasons not mentioned yet, with votes first and combined. A reason from long before is used only if alone. */
   #takeUnmentioned(reasons: readonly Reason[]): readonly SharedReasons[] {
-    const known = reasons.filter((reason) => this.#isUnmentioned(reason));
-    const news = known.length > 0 ? known : reasons.filter(({ claim }) => claim.kind === "earlier").slice(0, 1);
-    for (const reason of known) this.#mentioned.add(keyOf(reason));
-    const [firstVote, ...votes] = news.filter((reason) => isFact(reason, "voteGranted"));
-    const others = news.filter((reason) => !isFact(reason, "voteGranted")).map((reason): SharedReasons => [reason]);
-    return firstVote === undefined ? others : [[firstVote, ...votes], ...others];
+    const unmentioned = reasons.filter((reason) => this.#isUnmentioned(reason));
+    const newReasons =
+      unmentioned.length > 0 ? unmentioned : reasons.filter(({ claim }) => claim.kind === "earlier").slice(0, 1);
+    for (const reason of unmentioned) this.#mentionedKeys.add(keyOf(reason));
+    const [firstVote, ...votes] = newReasons.filter((reason) => isEventOfKind(reason, "voteGranted"));
+    const otherGroups = newReasons
+      .filter((reason) => !isEventOfKind(reason, "voteGranted"))
+      .map((reason): SharedReasons => [reason]);
+    return firstVote === undefined ? otherGroups : [[firstVote, ...votes], ...otherGroups];
   }
 
-  #because(groups: readonly SharedReasons[], parent: Reason): string {
-    const words = groups.map((group) => {
-      const [first, ...more] = group;
-      if (more.length > 0) return describeVoters(group);
-      const goesOn = this.#left > 0 && first.because.some((reason) => this.#isUnmentioned(reason));
-      return toMidSentence(clause(first, { context: this.#context, names: this.#names, parent, goesOn }));
+  #joinCauses(groups: readonly SharedReasons[], parent: Reason): string {
+    const clauses = groups.map((group) => {
+      const [first, ...otherReasons] = group;
+      if (otherReasons.length > 0) return describeVoters(group);
+      const isExplainedLater =
+        this.#remainingClauses > 0 && first.because.some((reason) => this.#isUnmentioned(reason));
+      return toMidSentence(
+        clause(first, { context: this.#context, names: this.#names, parent, goesOn: isExplainedLater }),
+      );
     });
-    return formatList([...new Set(words)]);
+    return formatList([...new Set(clauses)]);
   }
 
   /** Adds the explanation of some reasons. Directly after the sentence about them, it becomes a part of that. */
   #explain(group: SharedReasons, isNext: boolean): void {
-    if (this.#left === 0) return;
+    if (this.#remainingClauses === 0) return;
     // Entries always arrive in messages, so it explains nothing to say that a message brought one.
     const deeper = group.filter(({ claim }) => claim.kind !== "stored").flatMap(({ because }) => because);
     if (!deeper.some((reason) => this.#isUnmentioned(reason))) return;
     const groups = this.#takeUnmentioned(deeper);
-    this.#left -= 1;
-    const words = `${referBack(group, isNext)} because ${this.#because(groups, group[0])}`;
+    this.#remainingClauses -= 1;
+    const sentence = `${referBack(group, isNext)} because ${this.#joinCauses(groups, group[0])}`;
     const last = this.#sentences.at(-1) ?? "";
-    if (isNext && !last.includes("; ")) this.#sentences.splice(-1, 1, `${last}; ${words}`);
-    else this.#sentences.push(capitalize(words));
+    if (isNext && !last.includes("; ")) this.#sentences.splice(-1, 1, `${last}; ${sentence}`);
+    else this.#sentences.push(capitalize(sentence));
     for (const next of groups) this.#explain(next, groups.length === 1);
   }
 }

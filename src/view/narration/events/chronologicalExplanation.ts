@@ -17,8 +17,9 @@ import type { NarrationContext } from "./eventText.ts";
  */
 export function isChronologicalExplanation({ claim, because }: Reason): boolean {
   const isAnswer = claim.kind === "fact" && claim.fact.fact.kind === "answered";
-  const isIt = (one: Reason["claim"]) => isLeaderlessClaim(one) || (isAnswer && one.kind === "unapplied");
-  return isLeaderlessClaim(claim) || because.some((reason) => isIt(reason.claim));
+  const isChronologicalClaim = (candidate: Reason["claim"]) =>
+    isLeaderlessClaim(candidate) || (isAnswer && candidate.kind === "unapplied");
+  return isLeaderlessClaim(claim) || because.some((reason) => isChronologicalClaim(reason.claim));
 }
 
 function isKnown({ claim }: Reason): boolean {
@@ -35,31 +36,31 @@ function describeEffect({ claim }: Reason, context: NarrationContext): string {
 /** The sentence for one step, and those for the steps that explain it. */
 function sentencesOf(reason: Reason, context: NarrationContext): readonly string[] {
   const { claim } = reason;
-  const [first, ...others] = reason.because.filter(isKnown);
+  const [first, ...otherCauses] = reason.because.filter(isKnown);
   if (first === undefined) return [describeClaim(claim, context)];
   if (claim.kind !== "lost" && claim.kind !== "copiesLost") {
-    return [describeClaim(claim, context), ...[first, ...others].flatMap((other) => sentencesOf(other, context))];
+    return [describeClaim(claim, context), ...[first, ...otherCauses].flatMap((cause) => sentencesOf(cause, context))];
   }
   // A sentence about lost messages says little without the reasons, so all are combined.
-  const whys = [first, ...others].map((other) => sentencesOf(other, context));
-  const words = claim.kind === "lost" ? describeLostMessages(claim, true) : describeClaim(claim, context);
-  const because = formatList(whys.map(([why = ""]) => toMidSentence(why)));
-  return [`${words}, because ${because}`, ...whys.flatMap(([, ...more]) => more)];
+  const causeSentences = [first, ...otherCauses].map((cause) => sentencesOf(cause, context));
+  const text = claim.kind === "lost" ? describeLostMessages(claim, true) : describeClaim(claim, context);
+  const causesText = formatList(causeSentences.map(([firstSentence = ""]) => toMidSentence(firstSentence)));
+  return [`${text}, because ${causesText}`, ...causeSentences.flatMap(([, ...laterSentences]) => laterSentences)];
 }
 
 /** A violation gets its own sentence because it is long, and an answer does because the steps do not cause it. */
-function standsAlone({ claim }: Reason): boolean {
+function needsOwnSentence({ claim }: Reason): boolean {
   const kind = claim.kind === "fact" ? claim.fact.fact.kind : undefined;
   return kind === "verdictBroken" || kind === "answered";
 }
 
 /** An explanation as a paragraph with one sentence for each step. */
 export function formatChronologicalExplanation(root: Reason, context: NarrationContext): string {
-  const asked = describeEffect(root, context);
-  const [first, ...others] = root.because.filter(isKnown).flatMap((reason) => sentencesOf(reason, context));
-  if (first === undefined) return `${capitalize(asked)}.`;
-  const sentences = standsAlone(root)
-    ? [asked, first, ...others]
-    : [`${asked}, because ${toMidSentence(first)}`, ...others];
+  const effectText = describeEffect(root, context);
+  const [first, ...otherSentences] = root.because.filter(isKnown).flatMap((reason) => sentencesOf(reason, context));
+  if (first === undefined) return `${capitalize(effectText)}.`;
+  const sentences = needsOwnSentence(root)
+    ? [effectText, first, ...otherSentences]
+    : [`${effectText}, because ${toMidSentence(first)}`, ...otherSentences];
   return `${[...new Set(sentences)].map(capitalize).join(". ")}.`;
 }

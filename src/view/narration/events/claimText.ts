@@ -51,9 +51,9 @@ const LOSS_TEXT: Readonly<Record<LossReason, string>> = {
 
 /** A message in words: "append 41 to 43 of term 2 from r1 to r3". */
 export function describeTracedMessage({ shape, from, to, term, content }: ChronicleMessage): string {
-  const carried = content.kind === "appendEntries" ? describeEntries(content.entries) : "";
-  const ofTerm = term === undefined ? "" : ` of term ${term}`;
-  return `${SHAPE_NAMES[shape]}${carried}${ofTerm} from ${formatAddress(from)} to ${formatAddress(to)}`;
+  const entriesText = content.kind === "appendEntries" ? describeEntries(content.entries) : "";
+  const termSuffix = term === undefined ? "" : ` of term ${term}`;
+  return `${SHAPE_NAMES[shape]}${entriesText}${termSuffix} from ${formatAddress(from)} to ${formatAddress(to)}`;
 }
 
 function describeEntries(entries: readonly (readonly [number, number])[]): string {
@@ -63,18 +63,18 @@ function describeEntries(entries: readonly (readonly [number, number])[]): strin
 }
 
 /** Lost messages in words: "5 messages from r1 to r2 were lost: the link is down". */
-export function describeLostMessages(lost: Extract<Claim, { kind: "lost" }>, withoutReason = false): string {
-  const { from, to, shape, reason, count } = lost;
-  const what = count === 1 ? `the ${SHAPE_NAMES[shape]}` : plural(count, "message");
+export function describeLostMessages(claim: Extract<Claim, { kind: "lost" }>, omitsReason = false): string {
+  const { from, to, shape, reason, count } = claim;
+  const noun = count === 1 ? `the ${SHAPE_NAMES[shape]}` : plural(count, "message");
   const cause = reason === "down" && to === CONTROLLER ? "the sender or the controller is down" : LOSS_TEXT[reason];
-  const why = reason === "dropped" && count > 1 ? "they were dropped" : cause;
-  const words = `${what} from ${formatAddress(from)} to ${formatAddress(to)} ${count === 1 ? "was" : "were"} lost`;
-  return withoutReason ? words : `${words}: ${why}`;
+  const causeText = reason === "dropped" && count > 1 ? "they were dropped" : cause;
+  const text = `${noun} from ${formatAddress(from)} to ${formatAddress(to)} ${count === 1 ? "was" : "were"} lost`;
+  return omitsReason ? text : `${text}: ${causeText}`;
 }
 
 function describeCopiesLost({ from, to }: Extract<Claim, { kind: "copiesLost" }>): string {
-  const [copies, were] = to.length === 1 ? ["replicated write", "was"] : ["replicated writes", "were"];
-  return `the ${copies} from ${formatAddress(from)} to ${formatNames(to)} ${were} lost`;
+  const [noun, wasOrWere] = to.length === 1 ? ["replicated write", "was"] : ["replicated writes", "were"];
+  return `the ${noun} from ${formatAddress(from)} to ${formatNames(to)} ${wasOrWere} lost`;
 }
 
 function describeUnapplied(
@@ -96,8 +96,8 @@ function describeUnapplied(
 }
 
 function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
-  const whom = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
-  return `${formatAddress(who)} heard ${whom} for ${formatDuration(lasted)}`;
+  const sourceText = leader === undefined ? "from no leader" : `nothing from ${shownName(leader)}`;
+  return `${formatAddress(who)} heard ${sourceText} for ${formatDuration(lasted)}`;
 }
 
 function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
@@ -108,11 +108,14 @@ function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "fail
 
 function describeCommitted({ who, index, copies }: Extract<Claim, { kind: "committed" }>): string {
   if (copies.length === 0) return `${shownName(who)} learned that everything up to entry ${index} is committed`;
-  const held = copies.length === 1 ? "it needed no other replica" : `${formatNames(copies)} had it`;
-  return `${shownName(who)} committed up to entry ${index}: ${held}`;
+  const holdersText = copies.length === 1 ? "it needed no other replica" : `${formatNames(copies)} had it`;
+  return `${shownName(who)} committed up to entry ${index}: ${holdersText}`;
 }
 
-function describeAsked({ client, what, id }: Extract<Claim, { kind: "asked" }>, context: NarrationContext): string {
+function describeClientRequest(
+  { client, what, id }: Extract<Claim, { kind: "asked" }>,
+  context: NarrationContext,
+): string {
   const verb = { put: "asked to write", delete: "asked to delete", get: "read", search: "searched" }[what];
   return `${shownName(client)} ${verb}${id === "" ? "" : ` ${formatItem(id, context)}`}`;
 }
@@ -144,7 +147,7 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
     case "committed":
       return describeCommitted(claim);
     case "asked":
-      return describeAsked(claim, context);
+      return describeClientRequest(claim, context);
     case "unapplied":
       return describeUnapplied(claim, context);
     case "underWay":

@@ -76,8 +76,8 @@ export function labelRule(rule: keyof Rules, hasController = false): string {
 
 /** The latency in one direction: "10 ms", "10 to 15 ms". */
 export function formatLinkLatency({ latency }: LinkQuality): string {
-  const [low, high] = [shortestLatency(latency), longestLatency(latency)];
-  return formatDurationRange(low, high);
+  const [shortest, high] = [shortestLatency(latency), longestLatency(latency)];
+  return formatDurationRange(shortest, high);
 }
 
 /** The quality of a link: "10 to 15 ms one way, 2% lost". */
@@ -117,10 +117,10 @@ function describeCosts({ processingCost, diskSync }: Extract<Command, { kind: "s
 function describeIndex(index: SearchIndexConfig | undefined): string {
   if (index === undefined) return "Every replica now uses exact search";
   const { m, efConstruction, ef, insertTime, replicas } = index;
-  const who = replicas === "all" ? "Every replica" : formatNames(replicas);
+  const names = replicas === "all" ? "Every replica" : formatNames(replicas);
   const verb = replicas === "all" || replicas.length === 1 ? "searches" : "search";
   const rebuild = insertTime ? `, rebuilt in ${formatDuration(insertTime)} per vector` : "";
-  return `${who} now ${verb} with an HNSW index: M ${m}, efConstruction ${efConstruction}, ef ${ef}${rebuild}`;
+  return `${names} now ${verb} with an HNSW index: M ${m}, efConstruction ${efConstruction}, ef ${ef}${rebuild}`;
 }
 
 /** The number of shards that a search asks (`nprobe`), in words: "the 2 nearest shards". */
@@ -156,10 +156,10 @@ function describeRandomFaultPlan(plan: RandomFaultPlan | undefined, { isSharded 
 /** Describes a step in moving a replica to another machine. Returns undefined if the command names no replica. */
 function describeMoveStep(command: Command): string | undefined {
   if (!("replicaId" in command)) return undefined;
-  const who = shownName(command.replicaId);
-  if (command.kind === "crash") return `${who} shuts down to move to another machine`;
-  if (command.kind === "restart") return `${who} starts on its new machine`;
-  return `The leader is asked to transfer leadership to ${who} before it moves`;
+  const replicaName = shownName(command.replicaId);
+  if (command.kind === "crash") return `${replicaName} shuts down to move to another machine`;
+  if (command.kind === "restart") return `${replicaName} starts on its new machine`;
+  return `The leader is asked to transfer leadership to ${replicaName} before it moves`;
 }
 
 /** Describes the start or end of a random fault. Returns undefined if the default description fits. */
@@ -167,20 +167,20 @@ function describeRandomFaultCommand(command: Command): string | undefined {
   if (command.kind === "heal") return "the partition heals";
   if (command.kind === "partition") return "a zone is isolated";
   if (!("replicaId" in command)) return undefined;
-  const who = shownName(command.replicaId);
+  const replicaName = shownName(command.replicaId);
   switch (command.kind) {
     case "crash":
-      return `${who} is killed`;
+      return `${replicaName} is killed`;
     case "restart":
-      return `${who} restarts`;
+      return `${replicaName} restarts`;
     case "pause":
-      return `${who} is paused`;
+      return `${replicaName} is paused`;
     case "resume":
-      return `${who} resumes`;
+      return `${replicaName} resumes`;
     case "isolate":
-      return `${who} is isolated`;
+      return `${replicaName} is isolated`;
     case "slow":
-      return command.factor === 1 ? `${who} is back to full speed` : `${who} is slow`;
+      return command.factor === 1 ? `${replicaName} is back to full speed` : `${replicaName} is slow`;
     default:
       return undefined;
   }
@@ -195,20 +195,20 @@ export function describeExecutedCommand(
   at: Micros,
   context: NarrationContext,
 ): string {
-  const usual = describeCommand(command, at, context);
+  const defaultText = describeCommand(command, at, context);
   switch (by) {
     case "gameDay":
-      return `Random fault: ${describeRandomFaultCommand(command) ?? usual}`;
+      return `Random fault: ${describeRandomFaultCommand(command) ?? defaultText}`;
     case "time":
-      return command.kind === "resume" ? `${shownName(command.replicaId)} resumes after its pause` : usual;
+      return command.kind === "resume" ? `${shownName(command.replicaId)} resumes after its pause` : defaultText;
     case "script":
-      return usual.replace(/^You /, "The script ");
+      return defaultText.replace(/^You /, "The script ");
     case "move":
-      return describeMoveStep(command) ?? usual;
+      return describeMoveStep(command) ?? defaultText;
     case "order":
-      return describeOperatorCommand(command) ?? usual;
+      return describeOperatorCommand(command) ?? defaultText;
     default:
-      return usual;
+      return defaultText;
   }
 }
 
@@ -256,9 +256,9 @@ export function describeCommand(command: Command, at: Micros, context: Narration
     case "write":
       return describeWrite(command, context);
     case "reembed": {
-      const who = formatNames(command.clients);
+      const names = formatNames(command.clients);
       const [change, write] = command.clients.length === 1 ? ["switches", "rewrites"] : ["switch", "rewrite"];
-      return `${who} ${change} to another embedding model and ${write} every item, ${command.perSecond} per second`;
+      return `${names} ${change} to another embedding model and ${write} every item, ${command.perSecond} per second`;
     }
     case "retry":
       return "You retried a write with the same request id";
@@ -316,6 +316,6 @@ export function describeCommand(command: Command, at: Micros, context: Narration
 export function formatBranchName(command: UserCommand, at: Micros, context: NarrationContext): string {
   // The sentence about these settings lists all eight, which is too long for a name.
   if (command.kind === "setLeaderless") return `Changed the leaderless settings, at ${formatClock(at)}`;
-  const words = command.kind === "nextMessage" ? "Interfered with a message" : describeCommand(command, at, context);
-  return `${capitalize(words.replace(/^You /, ""))}, at ${formatClock(at)}`;
+  const text = command.kind === "nextMessage" ? "Interfered with a message" : describeCommand(command, at, context);
+  return `${capitalize(text.replace(/^You /, ""))}, at ${formatClock(at)}`;
 }

@@ -38,44 +38,57 @@ function describeOperation(operation: WriteOperation, context: NarrationContext)
   return `${operation.kind} of ${formatItem(operation.id, context, getWrittenName(operation))}`;
 }
 
-type Fact<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly kind: Kind }>;
+type ReplicaEventOfKind<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly kind: Kind }>;
 
-function describeRefusal(who: string, { candidate, term, reason, preVote }: Fact<"voteRefused">): string {
+function describeRefusal(
+  actorName: string,
+  { candidate, term, reason, preVote }: ReplicaEventOfKind<"voteRefused">,
+): string {
   const asker = shownName(candidate);
-  const why = {
+  const reasonText = {
     logBehind: `${asker}'s log is behind`,
-    alreadyVoted: `${who} has already voted in term ${term}`,
+    alreadyVoted: `${actorName} has already voted in term ${term}`,
     staleTerm: `${asker}'s term is out of date`,
-    leaderAlive: `${who} is still hearing from a leader`,
-    quarantined: `${who}'s own log is corrupt`,
+    leaderAlive: `${actorName} is still hearing from a leader`,
+    quarantined: `${actorName}'s own log is corrupt`,
   };
-  return `${who} rejected ${asker}'s ${preVote ? "pre-vote" : "vote"} request: ${why[reason]}`;
+  return `${actorName} rejected ${asker}'s ${preVote ? "pre-vote" : "vote"} request: ${reasonText[reason]}`;
 }
 
-function describeStepDown(who: string, { term, newTerm, reason, was }: Fact<"steppedDown">): string {
-  const act =
-    was === "leader" ? `${who}, leader of term ${term}, steps down` : `${who} abandons its election in term ${term}`;
-  const why = {
+function describeStepDown(
+  actorName: string,
+  { term, newTerm, reason, was }: ReplicaEventOfKind<"steppedDown">,
+): string {
+  const actionText =
+    was === "leader"
+      ? `${actorName}, leader of term ${term}, steps down`
+      : `${actorName} abandons its election in term ${term}`;
+  const reasonText = {
     higherTerm: `it has seen term ${newTerm}`,
     noQuorum: "it cannot reach a majority",
     leaderFound: "another candidate won",
     removed: "it was removed",
     leaseExpired: "its lease has expired",
   };
-  return `${act}: ${why[reason]}`;
+  return `${actionText}: ${reasonText[reason]}`;
 }
 
-function describeNewLeader(who: string, { term, votes }: Fact<"becameLeader">, hasController = false): string {
-  if (hasController) return `${who} becomes leader in term ${term}`;
+function describeNewLeader(
+  actorName: string,
+  { term, votes }: ReplicaEventOfKind<"becameLeader">,
+  hasController = false,
+): string {
+  if (hasController) return `${actorName} becomes leader in term ${term}`;
   return votes.length === 0
-    ? `${who} becomes leader in term ${term} without an election`
-    : `${who} is elected leader in term ${term} with ${plural(votes.length, "vote")}`;
+    ? `${actorName} becomes leader in term ${term} without an election`
+    : `${actorName} is elected leader in term ${term} with ${plural(votes.length, "vote")}`;
 }
 
-function describeAwaited(who: string, { replicas, dropped }: Fact<"waitsFor">): string {
-  if (dropped !== undefined) return `${who} stops waiting for ${formatNames(dropped)} without the controller's consent`;
-  const followers = replicas.filter((id) => shownName(id) !== who);
-  return `${who} now waits for ${formatNames(followers) || "no follower"} before it acknowledges a write`;
+function describeAwaited(actorName: string, { replicas, dropped }: ReplicaEventOfKind<"waitsFor">): string {
+  if (dropped !== undefined)
+    return `${actorName} stops waiting for ${formatNames(dropped)} without the controller's consent`;
+  const followers = replicas.filter((id) => shownName(id) !== actorName);
+  return `${actorName} now waits for ${formatNames(followers) || "no follower"} before it acknowledges a write`;
 }
 
 /** What the controller did: "removed r2 from the in-sync set". */
@@ -85,136 +98,140 @@ export function describeInSyncChange({ added, removed }: Extract<WorldEvent, { k
   return `replaced ${formatNames(removed)} with ${formatNames(added)} in the in-sync set`;
 }
 
-function describeUndone(undone: number): string {
+function describeUndoneCount(undone: number): string {
   return undone === 0
     ? "none of them applied since it started"
     : `${plural(undone, "applied entry", "applied entries")} undone`;
 }
 
-function describeRollback(who: string, { from, to, undone }: Fact<"rolledBack">): string {
-  if (from === to) return `${who} rolled back entry ${from}${undone > 0 ? ", which it had applied" : ""}`;
-  return `${who} rolled back entries ${from} to ${to}: ${describeUndone(undone)}`;
+function describeRollback(actorName: string, { from, to, undone }: ReplicaEventOfKind<"rolledBack">): string {
+  if (from === to) return `${actorName} rolled back entry ${from}${undone > 0 ? ", which it had applied" : ""}`;
+  return `${actorName} rolled back entries ${from} to ${to}: ${describeUndoneCount(undone)}`;
 }
 
-function describeReplicaEvent(who: string, fact: ReplicaEvent, { hasController }: NarrationContext): string {
+function describeReplicaEvent(actorName: string, fact: ReplicaEvent, { hasController }: NarrationContext): string {
   switch (fact.kind) {
     case "electionStarted":
       return fact.preVote
-        ? `${who} asks whether it could win term ${fact.term}`
-        : `${who} asks for votes in term ${fact.term}`;
+        ? `${actorName} asks whether it could win term ${fact.term}`
+        : `${actorName} asks for votes in term ${fact.term}`;
     case "voteGranted":
       return fact.preVote
-        ? `${who} would vote for ${shownName(fact.candidate)} in term ${fact.term}`
-        : `${who} votes for ${shownName(fact.candidate)} in term ${fact.term}`;
+        ? `${actorName} would vote for ${shownName(fact.candidate)} in term ${fact.term}`
+        : `${actorName} votes for ${shownName(fact.candidate)} in term ${fact.term}`;
     case "voteRefused":
-      return describeRefusal(who, fact);
+      return describeRefusal(actorName, fact);
     case "becameLeader":
-      return describeNewLeader(who, fact, hasController);
+      return describeNewLeader(actorName, fact, hasController);
     case "steppedDown":
-      return describeStepDown(who, fact);
+      return describeStepDown(actorName, fact);
     case "leaderHeard":
-      return `${who} follows ${shownName(fact.leader)} in term ${fact.term}`;
+      return `${actorName} follows ${shownName(fact.leader)} in term ${fact.term}`;
     case "rolledBack":
-      return describeRollback(who, fact);
+      return describeRollback(actorName, fact);
     case "logFolded":
-      return `${who} compacted its log up to entry ${fact.lastIncludedIndex} into a snapshot`;
+      return `${actorName} compacted its log up to entry ${fact.lastIncludedIndex} into a snapshot`;
     case "letterKept":
-      return `${who} stores a hint for ${shownName(fact.for)}, which did not confirm a write in time`;
+      return `${actorName} stores a hint for ${shownName(fact.for)}, which did not confirm a write in time`;
     case "lettersHandedOver":
-      return `${who} delivered ${plural(fact.letters, "hint")} to ${shownName(fact.to)}`;
+      return `${actorName} delivered ${plural(fact.letters, "hint")} to ${shownName(fact.to)}`;
     case "versionDropped":
-      return `${who} dropped the oldest version of ${fact.id}: the item has too many siblings`;
+      return `${actorName} dropped the oldest version of ${fact.id}: the item has too many siblings`;
     case "recordThrownAway":
-      return `${who} found a corrupt record and discarded it`;
+      return `${actorName} found a corrupt record and discarded it`;
     case "snapshotOffered":
-      return `${who} sends ${shownName(fact.to)} a snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}`;
+      return `${actorName} sends ${shownName(fact.to)} a snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}`;
     case "snapshotInstalled":
-      return `${who} installed the snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}${fact.undone > 0 ? `, ${describeUndone(fact.undone)}` : ""}`;
+      return `${actorName} installed the snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}${fact.undone > 0 ? `, ${describeUndoneCount(fact.undone)}` : ""}`;
     case "writeRefused":
-      if (fact.leader === undefined) return `${who} rejected a write: it does not know who the leader is`;
-      if (shownName(fact.leader) === who) return `${who} rejected a write: the leadership is still changing hands`;
-      return `${who} rejected a write: ${shownName(fact.leader)} is the leader`;
+      if (fact.leader === undefined) return `${actorName} rejected a write: it does not know who the leader is`;
+      if (shownName(fact.leader) === actorName)
+        return `${actorName} rejected a write: the leadership is still changing hands`;
+      return `${actorName} rejected a write: ${shownName(fact.leader)} is the leader`;
     case "logFull":
-      return `${who} rejected a write: its log is full`;
+      return `${actorName} rejected a write: its log is full`;
     case "degraded":
       return fact.on
-        ? `${who} stops waiting for unresponsive replicas and acknowledges writes on its own`
-        : `${who} waits for all replicas again`;
+        ? `${actorName} stops waiting for unresponsive replicas and acknowledges writes on its own`
+        : `${actorName} waits for all replicas again`;
     case "readsExpired":
-      return `${who} dropped ${fact.count === 1 ? "a read" : `${fact.count} reads`} that had waited too long`;
+      return `${actorName} dropped ${fact.count === 1 ? "a read" : `${fact.count} reads`} that had waited too long`;
     case "inboxFull":
-      return `${who} dropped a message: its queue is full`;
+      return `${actorName} dropped a message: its queue is full`;
     case "promoted":
-      return `${who} starts term ${fact.term} without asking for votes`;
+      return `${actorName} starts term ${fact.term} without asking for votes`;
     case "transferStarted":
-      return `${who} is transferring leadership to ${shownName(fact.to)}, and rejects writes until then`;
+      return `${actorName} is transferring leadership to ${shownName(fact.to)}, and rejects writes until then`;
     case "transferFailed":
-      return `${shownName(fact.to)} did not take over in time: ${who} stays leader and accepts writes again`;
+      return `${shownName(fact.to)} did not take over in time: ${actorName} stays leader and accepts writes again`;
     case "takeoverStarted":
       return fact.predecessor === undefined
-        ? `${who} is being promoted, and rejects writes until that is done`
-        : `${who} waits for the silent ${shownName(fact.predecessor)}, and rejects writes until then`;
+        ? `${actorName} is being promoted, and rejects writes until that is done`
+        : `${actorName} waits for the silent ${shownName(fact.predecessor)}, and rejects writes until then`;
     case "takeoverEnded":
-      return `${who} has taken over, and accepts writes`;
+      return `${actorName} has taken over, and accepts writes`;
     case "damageFound":
-      return `${who} found that record ${fact.index} is corrupt: it cannot serve reads${hasController ? "" : " or vote"} until a leader repairs its log`;
+      return `${actorName} found that record ${fact.index} is corrupt: it cannot serve reads${hasController ? "" : " or vote"} until a leader repairs its log`;
     case "quarantineEnded":
-      return `${who} is repaired, and can serve reads${hasController ? "" : " and vote"} again`;
+      return `${actorName} is repaired, and can serve reads${hasController ? "" : " and vote"} again`;
     case "indexRebuildStarted":
-      return `${who} rebuilds its search index, and uses exact search until that is done`;
+      return `${actorName} rebuilds its search index, and uses exact search until that is done`;
     case "indexRebuildEnded":
       return fact.isComplete
-        ? `${who} has indexed ${plural(fact.items, "vector")}, and searches with its index again`
-        : `${who} stopped rebuilding its search index, which was switched off`;
+        ? `${actorName} has indexed ${plural(fact.items, "vector")}, and searches with its index again`
+        : `${actorName} stopped rebuilding its search index, which was switched off`;
     case "waitsFor":
-      return describeAwaited(who, fact);
+      return describeAwaited(actorName, fact);
     case "readsFull":
-      return `${who} dropped its oldest pending read: too many are queued`;
+      return `${actorName} dropped its oldest pending read: too many are queued`;
     default:
-      return describeMembershipEvent(who, fact, hasController);
+      return describeMembershipEvent(actorName, fact, hasController);
   }
 }
 
-function describeAnswer(who: string, fact: Extract<ClientEvent, { readonly kind: "answered" }>): string {
-  const by = shownName(fact.by);
-  const took = formatDuration(fact.latency);
-  if (fact.question === "get") return `${by} answered ${who}'s read ${fact.found > 0 ? "" : "with nothing "}in ${took}`;
-  return `${by} answered ${who}'s search with ${fact.found === 0 ? "nothing" : plural(fact.found, "item")} in ${took}`;
+function describeAnswer(actorName: string, fact: Extract<ClientEvent, { readonly kind: "answered" }>): string {
+  const replicaName = shownName(fact.by);
+  const latencyText = formatDuration(fact.latency);
+  if (fact.question === "get")
+    return `${replicaName} answered ${actorName}'s read ${fact.found > 0 ? "" : "with nothing "}in ${latencyText}`;
+  return `${replicaName} answered ${actorName}'s search with ${fact.found === 0 ? "nothing" : plural(fact.found, "item")} in ${latencyText}`;
 }
 
-function describeClientEvent(who: string, fact: ClientEvent, context: NarrationContext): string {
+function describeClientEvent(actorName: string, fact: ClientEvent, context: NarrationContext): string {
   switch (fact.kind) {
     case "writeAcknowledged":
-      return `${who}'s ${describeOperation(fact.operation, context)} is acknowledged after ${formatDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
+      return `${actorName}'s ${describeOperation(fact.operation, context)} is acknowledged after ${formatDuration(fact.latency)}: ${describeWriteVersion(fact.version)}`;
     case "writeUnknown":
-      return `${who} was not told whether its ${describeOperation(fact.operation, context)} took effect: outcome unknown`;
+      return `${actorName} was not told whether its ${describeOperation(fact.operation, context)} took effect: outcome unknown`;
     case "writeFailed":
-      return `${who}'s ${describeOperation(fact.operation, context)} ${fact.lacksMetadata ? "was refused without the metadata's leader" : "failed"}: nothing was written`;
+      return `${actorName}'s ${describeOperation(fact.operation, context)} ${fact.lacksMetadata ? "was refused without the metadata's leader" : "failed"}: nothing was written`;
     case "redirected":
       return fact.to === undefined
-        ? `${shownName(fact.by)} could not tell ${who} who the leader is`
-        : `${shownName(fact.by)} redirected ${who} to ${shownName(fact.to)}`;
+        ? `${shownName(fact.by)} could not tell ${actorName} who the leader is`
+        : `${shownName(fact.by)} redirected ${actorName} to ${shownName(fact.to)}`;
     case "connectionRefused":
-      return `${shownName(fact.by)} is down: its machine refused ${who}'s request`;
+      return `${shownName(fact.by)} is down: its machine refused ${actorName}'s request`;
     case "answered":
-      return describeAnswer(who, fact);
+      return describeAnswer(actorName, fact);
     case "unanswered":
-      return `${who}'s ${fact.question === "get" ? "read" : "search"} got no answer`;
+      return `${actorName}'s ${fact.question === "get" ? "read" : "search"} got no answer`;
     case "skipped":
-      return `${who} skipped a ${fact.what}: it has too many pending requests`;
+      return `${actorName} skipped a ${fact.what}: it has too many pending requests`;
   }
 }
 
-function describeMetadataEvent(who: string, fact: MetadataEvent): string {
+function describeMetadataEvent(actorName: string, fact: MetadataEvent): string {
   switch (fact.kind) {
     case "metadataStopped":
-      return `The metadata has lost its leader, ${who}: writes are refused until ${fact.canElect ? "it has a leader again" : "a majority is back"}`;
+      return `The metadata has lost its leader, ${actorName}: writes are refused until ${fact.canElect ? "it has a leader again" : "a majority is back"}`;
     case "metadataResumed":
-      return fact.isElected ? `${who} now leads the metadata` : `${who} leads the metadata again, without an election`;
+      return fact.isElected
+        ? `${actorName} now leads the metadata`
+        : `${actorName} leads the metadata again, without an election`;
     case "memberExcluded":
-      return `${who} has been unreachable for too long: new writes skip it, and quorums count only the others`;
+      return `${actorName} has been unreachable for too long: new writes skip it, and quorums count only the others`;
     case "memberReadmitted":
-      return `${who} counts towards quorums again`;
+      return `${actorName} counts towards quorums again`;
   }
 }
 
@@ -270,9 +287,9 @@ function describeWorldEvent(event: ClusterEvent, fact: WorldEvent, context: Narr
 
 /** True for the loss of a write that is still only at risk, and for the allowed anomaly that follows such a loss. */
 export function isAtRisk({ fact, sequence }: ClusterEvent, { eventsAtRisk = [] }: NarrationContext): boolean {
-  if (fact.kind === "writeLost") return eventsAtRisk.some((loss) => loss.sequence === sequence);
+  if (fact.kind === "writeLost") return eventsAtRisk.some((lossEvent) => lossEvent.sequence === sequence);
   const repeatsLoss = fact.kind === "verdictBroken" && fact.name === "AcknowledgedWritesKept" && !fact.promised;
-  return repeatsLoss && eventsAtRisk.some((loss) => isNextFact(loss.sequence, sequence));
+  return repeatsLoss && eventsAtRisk.some((lossEvent) => isNextFact(lossEvent.sequence, sequence));
 }
 
 /** An event as one sentence without a full stop. */

@@ -56,12 +56,16 @@ function isUnknown(event: ClusterEvent | undefined): event is UnknownEvent {
   return event?.fact.kind === "writeUnknown";
 }
 
-/** Successive writes without a known outcome from index `from` on. The playhead, after `fact`, ends the series. */
-function unknownsFrom(events: readonly ClusterEvent[], from: number, fact = Number.POSITIVE_INFINITY) {
+/** Successive writes without a known outcome from index `from` on. The playhead, after `lastEventSequence`, ends the series. */
+function collectUnknownWrites(
+  events: readonly ClusterEvent[],
+  from: number,
+  lastEventSequence = Number.POSITIVE_INFINITY,
+) {
   const writes: UnknownEvent[] = [];
   for (let next = events[from]; isUnknown(next); next = events[from + writes.length]) {
     const [first = next] = writes;
-    if (first.sequence <= fact !== next.sequence <= fact) break;
+    if (first.sequence <= lastEventSequence !== next.sequence <= lastEventSequence) break;
     writes.push(next);
   }
   return writes;
@@ -80,23 +84,23 @@ function discardsEntries({ fact }: ClusterEvent): boolean {
 function findEndOfLosses(events: readonly ClusterEvent[], from: number): number {
   const first = events[from];
   let end = from + 1;
-  for (let before = first; before !== undefined; end += 1) {
+  for (let previous = first; previous !== undefined; end += 1) {
     const next: ClusterEvent | undefined = events[end];
-    const goesOn = next !== undefined && next.at === before.at && isNextFact(before.sequence, next.sequence);
-    if (!goesOn || (!isLossOfWrite(next) && next.fact.kind !== "verdictBroken")) break;
-    before = next;
+    const isConsecutive = next !== undefined && next.at === previous.at && isNextFact(previous.sequence, next.sequence);
+    if (!isConsecutive || (!isLossOfWrite(next) && next.fact.kind !== "verdictBroken")) break;
+    previous = next;
   }
   return end;
 }
 
 /** The cause of losses: the event after them with which a replica rolled back, or else the command before them. */
 function findLossCause(events: readonly ClusterEvent[], from: number, end: number): ClusterEvent | undefined {
-  const [before, first, last, next] = [events[from - 1], events[from], events[end - 1], events[end]];
+  const [previous, first, last, next] = [events[from - 1], events[from], events[end - 1], events[end]];
   if (first === undefined || last === undefined) return undefined;
   if (next !== undefined && next.at === last.at && isNextFact(last.sequence, next.sequence) && discardsEntries(next))
     return next;
-  const isCommand = before?.fact.kind === "commandDone" && before.at === first.at;
-  return isCommand && isNextFact(before.sequence, first.sequence) ? before : undefined;
+  const isCommand = previous?.fact.kind === "commandDone" && previous.at === first.at;
+  return isCommand && isNextFact(previous.sequence, first.sequence) ? previous : undefined;
 }
 
 /**
@@ -108,32 +112,36 @@ export function buildFeedRows(
   { fact, lacksElections = false }: FeedOptions = {},
 ): readonly FeedRow[] {
   const failed = findFailedElectionStreaks(events, fact);
-  const folded = new Map(failed.flatMap((elections) => elections.events.map((event) => [event, elections] as const)));
+  const electionsByEvent = new Map(
+    failed.flatMap((elections) => elections.events.map((event) => [event, elections] as const)),
+  );
   const rows: FeedRow[] = [];
-  for (let at = 0; at < events.length; ) {
-    const event = events[at];
+  for (let index = 0; index < events.length; ) {
+    const event = events[index];
     if (event === undefined) break;
-    const elections = folded.get(event);
+    const elections = electionsByEvent.get(event);
     if (elections !== undefined) {
       if (elections.events[0] === event)
         rows.push({ ...elections, kind: "elections", isAtLeast: lacksElections && elections.isFirst });
-      at += 1;
+      index += 1;
       continue;
     }
-    const [unknown, ...others] = unknownsFrom(events, at, fact);
-    if (unknown !== undefined && others.length > 0) {
-      rows.push({ kind: "unknown", writes: [unknown, ...others] });
-      at += 1 + others.length;
+    const [unknown, ...otherUnknowns] = collectUnknownWrites(events, index, fact);
+    if (unknown !== undefined && otherUnknowns.length > 0) {
+      rows.push({ kind: "unknown", writes: [unknown, ...otherUnknowns] });
+      index += 1 + otherUnknowns.length;
       continue;
     }
-    const end = isLossOfWrite(event) ? findEndOfLosses(events, at) : at + 1;
-    const step = events.slice(at, end);
-    const [first, ...more] = step.filter(isLossOfWrite);
-    const isGroup = first !== undefined && more.length > 0;
-    if (isGroup) rows.push({ kind: "losses", losses: [first, ...more], cause: findLossCause(events, at, end) });
-    const isTold = (told: ClusterEvent) => (isGroup ? isLossOfWrite(told) : first !== undefined && repeatsLoss(told));
-    for (const told of step) if (!isTold(told)) rows.push({ kind: "event", event: told });
-    at = end;
+    const end = isLossOfWrite(event) ? findEndOfLosses(events, index) : index + 1;
+    const step = events.slice(index, end);
+    const [first, ...otherLosses] = step.filter(isLossOfWrite);
+    const isGroup = first !== undefined && otherLosses.length > 0;
+    if (isGroup)
+      rows.push({ kind: "losses", losses: [first, ...otherLosses], cause: findLossCause(events, index, end) });
+    const isCoveredByRow = (rowEvent: ClusterEvent) =>
+      isGroup ? isLossOfWrite(rowEvent) : first !== undefined && repeatsLoss(rowEvent);
+    for (const rowEvent of step) if (!isCoveredByRow(rowEvent)) rows.push({ kind: "event", event: rowEvent });
+    index = end;
   }
   return rows;
 }
@@ -156,14 +164,20 @@ export function getRowBounds(row: FeedRow): { readonly first: ClusterEvent; read
   return { first: events[0], last: events.at(-1) ?? events[0] };
 }
 
-/** At most `most` rows: the newest ones, or those around `fact`, the last event up to the playhead. */
-export function sliceRowsAround(rows: readonly FeedRow[], fact: number | undefined, most: number) {
-  const isPast = (row: FeedRow) => fact === undefined || getRowBounds(row).last.sequence <= fact;
-  const place = rows.findLastIndex(isPast) + 1;
-  const end = Math.min(rows.length, Math.max(place + Math.floor(most / 2), most));
-  const start = Math.max(0, end - most);
-  const left = (some: readonly FeedRow[]) => some.reduce((sum, row) => sum + getRowEvents(row).length, 0);
-  return { shown: rows.slice(start, end), older: left(rows.slice(0, start)), newer: left(rows.slice(end)) };
+/** At most `maxRows` rows: the newest ones, or those around `lastEventSequence`, the last event up to the playhead. */
+export function sliceRowsAround(rows: readonly FeedRow[], lastEventSequence: number | undefined, maxRows: number) {
+  const isPast = (row: FeedRow) =>
+    lastEventSequence === undefined || getRowBounds(row).last.sequence <= lastEventSequence;
+  const playheadIndex = rows.findLastIndex(isPast) + 1;
+  const end = Math.min(rows.length, Math.max(playheadIndex + Math.floor(maxRows / 2), maxRows));
+  const start = Math.max(0, end - maxRows);
+  const countEvents = (someRows: readonly FeedRow[]) =>
+    someRows.reduce((sum, row) => sum + getRowEvents(row).length, 0);
+  return {
+    shown: rows.slice(start, end),
+    older: countEvents(rows.slice(0, start)),
+    newer: countEvents(rows.slice(end)),
+  };
 }
 
 /** Beginnings of sentences about commands. */
@@ -173,26 +187,26 @@ function describeCause(cause: ClusterEvent | undefined, context: NarrationContex
   if (cause === undefined)
     return context.hasController ? " at once" : " at once: a majority has different entries in their place";
   if (cause.source === "replica") {
-    const did = cause.fact.kind === "rolledBack" ? "rolled back" : "installed a snapshot";
-    return ` when ${shownName(cause.replicaId)} ${did}`;
+    const verb = cause.fact.kind === "rolledBack" ? "rolled back" : "installed a snapshot";
+    return ` when ${shownName(cause.replicaId)} ${verb}`;
   }
   const sentence = describeEvent(cause, context);
-  const subject = SUBJECTS.find((known) => sentence.startsWith(known));
+  const subject = SUBJECTS.find((candidate) => sentence.startsWith(candidate));
   return subject === undefined ? `. ${sentence}` : ` when ${subject.toLowerCase()}${sentence.slice(subject.length)}`;
 }
 
 function describeElection({ replicaId, elections, isAtLeast }: Extract<FeedRow, { kind: "elections" }>): string {
   const { term, preVote } = (elections.at(-1) ?? elections[0]).fact;
-  const times = `${isAtLeast ? "at least " : ""}${formatCount(elections.length)} times`;
+  const countText = `${isAtLeast ? "at least " : ""}${formatCount(elections.length)} times`;
   return preVote
-    ? `${shownName(replicaId)} has requested pre-votes ${times} without winning a majority for term ${term}`
-    : `${shownName(replicaId)} has stood for election ${times} without winning, and is now in term ${term}`;
+    ? `${shownName(replicaId)} has requested pre-votes ${countText} without winning a majority for term ${term}`
+    : `${shownName(replicaId)} has stood for election ${countText} without winning, and is now in term ${term}`;
 }
 
-function describeUnknown(writes: readonly UnknownEvent[]): string {
+function describeUnknownWrites(writes: readonly UnknownEvent[]): string {
   const clients = new Set(writes.map(({ clientId }) => clientId));
-  const were = clients.size === 1 ? "was" : "were";
-  return `${formatNames([...clients].sort((a, b) => a - b))} ${were} not told whether ${formatCount(writes.length)} writes took effect: outcome unknown`;
+  const wasOrWere = clients.size === 1 ? "was" : "were";
+  return `${formatNames([...clients].sort((a, b) => a - b))} ${wasOrWere} not told whether ${formatCount(writes.length)} writes took effect: outcome unknown`;
 }
 
 /** A row as one sentence without a full stop: "172 acknowledged writes lost when r1 rolled back". */
@@ -205,7 +219,7 @@ export function describeFeedRow(row: FeedRow, context: NarrationContext): string
         return `${plural(row.losses.length, "acknowledged write")} at risk: the old leader will roll them back`;
       return `${plural(row.losses.length, "acknowledged write")} lost${nameAsOf(row.losses[0].at, () => describeCause(row.cause, context))}`;
     case "unknown":
-      return describeUnknown(row.writes);
+      return describeUnknownWrites(row.writes);
     case "elections":
       return nameAsOf(getRowBounds(row).first.at, () => describeElection(row));
   }

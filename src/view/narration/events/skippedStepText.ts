@@ -130,41 +130,44 @@ function valuesOf(setting: Setting): PartValues {
 /** The sentence for a command that changes several parts, of which some take effect and others keep their values. */
 function describePartialSkip(
   step: Setting,
-  chosen: readonly SettingPart[],
-  holds: Setting,
+  userParts: readonly SettingPart[],
+  currentSetting: Setting,
   hasController: boolean,
 ): string {
   const names = hasController ? { ...PART_TEXT, electionTimeout: "the transfer timeout" } : PART_TEXT;
-  const [wanted, held] = [valuesOf(step), valuesOf(holds)];
+  const [stepValues, currentValues] = [valuesOf(step), valuesOf(currentSetting)];
   const valueIn = (values: PartValues, part: SettingPart) => values[part] ?? "the network default";
-  const changed = partsOf(step).filter((part) => wanted[part] !== held[part]);
-  const left = changed.filter((part) => chosen.includes(part));
-  const set = changed.filter((part) => !chosen.includes(part));
-  const told = (parts: readonly SettingPart[]) =>
-    formatList(parts.map((part) => `${names[part]} to ${valueIn(wanted, part)}`));
-  const where =
+  const changed = partsOf(step).filter((part) => stepValues[part] !== currentValues[part]);
+  const skippedParts = changed.filter((part) => userParts.includes(part));
+  const appliedParts = changed.filter((part) => !userParts.includes(part));
+  const describeParts = (parts: readonly SettingPart[]) =>
+    formatList(parts.map((part) => `${names[part]} to ${valueIn(stepValues, part)}`));
+  const linkPhrase =
     step.kind === "setLink" ? ` on the link from ${formatAddress(step.from)} to ${formatAddress(step.to)}` : "";
   // Two different values can format to the same text.
-  const out = left.length === 0 ? chosen : left;
-  const kept = formatList(
-    out.map((part) => (out.length === 1 ? valueIn(held, part) : `${names[part]} at ${valueIn(held, part)}`)),
+  const keptParts = skippedParts.length === 0 ? userParts : skippedParts;
+  const keptValuesText = formatList(
+    keptParts.map((part) =>
+      keptParts.length === 1 ? valueIn(currentValues, part) : `${names[part]} at ${valueIn(currentValues, part)}`,
+    ),
   );
-  const instead = `Your setting stays: ${kept}`;
-  if (set.length === 0) return `The script would have set ${told(out)}${where} here. ${instead}`;
-  return `The script sets ${told(set)}${where} here. It would also have set ${told(out)}. ${instead}`;
+  const keptSettingText = `Your setting stays: ${keptValuesText}`;
+  if (appliedParts.length === 0)
+    return `The script would have set ${describeParts(keptParts)}${linkPhrase} here. ${keptSettingText}`;
+  return `The script sets ${describeParts(appliedParts)}${linkPhrase} here. It would also have set ${describeParts(keptParts)}. ${keptSettingText}`;
 }
 
 /** A sentence about the ignored command and the value that stays, without a full stop at its end. */
 export function describeSkippedStep(
   { step, parts = partsOf(step) }: SkippedScriptStep,
-  holds: Setting | undefined,
+  currentSetting: Setting | undefined,
   hasController = false,
 ): string {
-  const words = describeSimpleSetting(step, hasController);
-  if (words === undefined) return describePartialSkip(step, parts, holds ?? step, hasController);
-  const { thing, value } = words;
-  const held = holds === undefined ? undefined : describeSimpleSetting(holds)?.value;
-  if (held === undefined) return `The script skips a step here: it would have set ${thing} to ${value}`;
-  if (held === value) return `The script sets ${thing} to ${value} here, which you had already chosen`;
-  return `The script would have set ${thing} to ${value} here. Your setting stays: ${held}`;
+  const settingText = describeSimpleSetting(step, hasController);
+  if (settingText === undefined) return describePartialSkip(step, parts, currentSetting ?? step, hasController);
+  const { thing, value } = settingText;
+  const currentValue = currentSetting === undefined ? undefined : describeSimpleSetting(currentSetting)?.value;
+  if (currentValue === undefined) return `The script skips a step here: it would have set ${thing} to ${value}`;
+  if (currentValue === value) return `The script sets ${thing} to ${value} here, which you had already chosen`;
+  return `The script would have set ${thing} to ${value} here. Your setting stays: ${currentValue}`;
 }

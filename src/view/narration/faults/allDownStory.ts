@@ -5,24 +5,24 @@ import { spellNumber } from "../storyPhrases.ts";
 import type { Story, StoryButton, StoryState } from "../storyTypes.ts";
 
 function createPowerOnButton(facts: StoryState): StoryButton | undefined {
-  const [first, ...more] = listPowerCommands(facts, "on");
+  const [first, ...otherCommands] = listPowerCommands(facts, "on");
   if (first === undefined) return undefined;
-  if (first.kind === "restart" && more.length === 0 && facts.sharded === undefined)
+  if (first.kind === "restart" && otherCommands.length === 0 && facts.sharded === undefined)
     return createRestartButton(first.replicaId);
   return {
     label: "Power on the cluster",
-    action: { kind: "give", commands: [first, ...more], name: "Power on", isRouted: true },
+    action: { kind: "give", commands: [first, ...otherCommands], name: "Power on", isRouted: true },
   };
 }
 
 /** `total` counts the replicas, or with shards the machines. */
 export function narrateAllDown(facts: StoryState, total: number): Story {
   const noun = facts.sharded === undefined ? "replica" : "machine";
-  const who = total === 1 ? `the only ${noun} is` : `all ${spellNumber(total)} ${noun}s are`;
+  const subject = total === 1 ? `the only ${noun} is` : `all ${spellNumber(total)} ${noun}s are`;
   const step = createPowerOnButton(facts);
   return {
     explains: "writeOutage",
-    sentence: `Writes have stopped: ${who} down.`,
+    sentence: `Writes have stopped: ${subject} down.`,
     reason: `${facts.controller?.status === "down" ? "So is the controller. " : ""}A crash erases a replica's memory, but its disk survives.`,
     question: total === 1 ? "What will it remember?" : "What will they remember?",
     ...(step === undefined ? {} : { step }),

@@ -22,38 +22,47 @@ function isFar({ conditions }: ReplicaSummary): boolean {
 
 const MAX_NAMED_REPLICAS = 2;
 
-function whoIsFar(far: readonly ReplicaSummary[]): string {
-  return `${far.length > MAX_NAMED_REPLICAS ? capitalize(formatReplicaCount(far.length)) : formatReplicaNames(far)} ${isOrAre(far)} far away`;
+function describeDistantReplicas(distantReplicas: readonly ReplicaSummary[]): string {
+  return `${distantReplicas.length > MAX_NAMED_REPLICAS ? capitalize(formatReplicaCount(distantReplicas.length)) : formatReplicaNames(distantReplicas)} ${isOrAre(distantReplicas)} far away`;
 }
 
-function suggestMovingBack([first, ...others]: readonly [ReplicaSummary, ...ReplicaSummary[]]): StorySuggestion {
-  const back = ({ replicaId }: ReplicaSummary) => ({ kind: "distance", replicaId, extra: ZERO }) as const;
-  const who = others.length > 0 ? "them" : nameOf(first.replicaId);
-  const step = createCommandButton(`Bring ${who} back`, back(first), ...others.map(back));
-  if (others.length > 0) return { question: "What if they were nearby again?", step };
-  return { about: first.replicaId, question: `What if ${who} were nearby again?`, step };
+function suggestMovingBack([first, ...otherReplicas]: readonly [ReplicaSummary, ...ReplicaSummary[]]): StorySuggestion {
+  const moveBackCommand = ({ replicaId }: ReplicaSummary) => ({ kind: "distance", replicaId, extra: ZERO }) as const;
+  const subject = otherReplicas.length > 0 ? "them" : nameOf(first.replicaId);
+  const step = createCommandButton(
+    `Bring ${subject} back`,
+    moveBackCommand(first),
+    ...otherReplicas.map(moveBackCommand),
+  );
+  if (otherReplicas.length > 0) return { question: "What if they were nearby again?", step };
+  return { about: first.replicaId, question: `What if ${subject} were nearby again?`, step };
 }
 
 /** Formats these clients' write latency, such as "52 ms (was 49 ms)". Undefined until a write completes. */
-function formatLatencyChange(context: StoryContext, shops: readonly ClientSummary[]): string | undefined {
-  const { now, before } = compareWriteLatency(context, shops);
+function formatLatencyChange(context: StoryContext, selectedClients: readonly ClientSummary[]): string | undefined {
+  const { now, before } = compareWriteLatency(context, selectedClients);
   if (now === undefined) return undefined;
   // A number stays on one line with its unit.
-  const [is, was] = [now, before].map((time) => time && formatDuration(time).replace(" ", "\u00a0"));
-  return was === undefined ? `${is}` : `${is} (was ${was})`;
+  const [currentText, previousText] = [now, before].map((time) => time && formatDuration(time).replace(" ", "\u00a0"));
+  return previousText === undefined ? `${currentText}` : `${currentText} (was ${previousText})`;
 }
 
-/** Compares the write latency of nearby clients with the latency of the clients attached to `about`. */
-function describeWriteLatency(context: StoryContext, about: ReplicaSummary): string {
+/** Compares the write latency of nearby clients with the latency of the clients attached to `distantReplica`. */
+function describeWriteLatency(context: StoryContext, distantReplica: ReplicaSummary): string {
   const { clients, replicas } = context.facts;
-  const isNear = ({ home }: ClientSummary) => !replicas.some((one) => one.replicaId === home && isFar(one));
-  const own = clients.filter(({ home }) => home === about.replicaId);
-  const [near, there] = [formatLatencyChange(context, clients.filter(isNear)), formatLatencyChange(context, own)];
-  const at = `For ${nameOf(about.replicaId)}'s client,`;
-  if (near === undefined)
-    return there === undefined ? "Messages take longer over that distance." : `${at} a write takes ${there}.`;
-  if (own.length === 0) return `A write takes ${near}.`;
-  return `For a nearby client, a write takes ${near}.${there === undefined ? "" : ` ${at} it takes ${there}.`}`;
+  const isNear = ({ home }: ClientSummary) => !replicas.some((replica) => replica.replicaId === home && isFar(replica));
+  const homeClients = clients.filter(({ home }) => home === distantReplica.replicaId);
+  const [nearLatencyText, distantLatencyText] = [
+    formatLatencyChange(context, clients.filter(isNear)),
+    formatLatencyChange(context, homeClients),
+  ];
+  const prefix = `For ${nameOf(distantReplica.replicaId)}'s client,`;
+  if (nearLatencyText === undefined)
+    return distantLatencyText === undefined
+      ? "Messages take longer over that distance."
+      : `${prefix} a write takes ${distantLatencyText}.`;
+  if (homeClients.length === 0) return `A write takes ${nearLatencyText}.`;
+  return `For a nearby client, a write takes ${nearLatencyText}.${distantLatencyText === undefined ? "" : ` ${prefix} it takes ${distantLatencyText}.`}`;
 }
 
 /** True if distance alone determines which replicas a write waits for. */
@@ -70,35 +79,41 @@ function isOnlyDistance({ run, facts, health }: StoryContext): boolean {
 /** Returns undefined unless a replica is distant and writes still succeed. Omit `leader` in a leaderless cluster. */
 export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
   const { health, past, config } = context;
-  const [first, ...others] = health.alive.filter(isFar);
+  const [first, ...otherReplicas] = health.alive.filter(isFar);
   if (first === undefined || !(leader ? canAcknowledgeWrites(health, leader) : canAllCoordinateWrites(health)))
     return undefined;
-  const far = [first, ...others] as const;
-  const moved = past.done.findLast(({ command }) => command.kind === "distance")?.command;
-  const about = far.find(({ replicaId }) => moved?.kind === "distance" && moved.replicaId === replicaId) ?? first;
-  const [who, them] = [whoIsFar(far), others.length === 0 ? "it" : "them"];
-  const reason = describeWriteLatency(context, about);
-  const back = { reason, ...suggestMovingBack(far) };
-  if (leader !== undefined && far.includes(leader)) {
-    return { sentence: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`, ...back };
+  const distantReplicas = [first, ...otherReplicas] as const;
+  const lastDistanceCommand = past.done.findLast(({ command }) => command.kind === "distance")?.command;
+  const distantReplica =
+    distantReplicas.find(
+      ({ replicaId }) => lastDistanceCommand?.kind === "distance" && lastDistanceCommand.replicaId === replicaId,
+    ) ?? first;
+  const [subject, pronoun] = [describeDistantReplicas(distantReplicas), otherReplicas.length === 0 ? "it" : "them"];
+  const reason = describeWriteLatency(context, distantReplica);
+  const moveBackSuggestion = { reason, ...suggestMovingBack(distantReplicas) };
+  if (leader !== undefined && distantReplicas.includes(leader)) {
+    return {
+      sentence: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`,
+      ...moveBackSuggestion,
+    };
   }
-  if (!isOnlyDistance(context)) return { sentence: `${who}.`, ...back };
+  if (!isOnlyDistance(context)) return { sentence: `${subject}.`, ...moveBackSuggestion };
   if (!canWriteWithout(health, leader, isFar)) {
     const sentence =
-      others.length === 0
-        ? `${who}, and every write waits for it.`
-        : pickFittingHeadline(`${who}. Writes need at least one of them.`, `${who}. Writes must wait longer.`);
-    return { sentence, ...back };
+      otherReplicas.length === 0
+        ? `${subject}, and every write waits for it.`
+        : pickFittingHeadline(`${subject}. Writes need at least one of them.`, `${subject}. Writes must wait longer.`);
+    return { sentence, ...moveBackSuggestion };
   }
-  const sentence = `${who}. Writes don't wait for ${them}.`;
-  const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
+  const sentence = `${subject}. Writes don't wait for ${pronoun}.`;
+  const synchronousConfig = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
   // An in-sync set drops a distant follower even in synchronous mode.
   if (
     leader === undefined ||
     leader.awaited !== undefined ||
-    !canAcknowledgeWrites(assessClusterHealth(health.facts, ofAll), leader)
+    !canAcknowledgeWrites(assessClusterHealth(health.facts, synchronousConfig), leader)
   )
-    return { sentence, ...back };
+    return { sentence, ...moveBackSuggestion };
   const step = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
   return { sentence, reason, question: "What if writes waited for every replica?", step };
 }
@@ -114,13 +129,13 @@ export function explainSlowVotes({
   config,
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
   const { alive, majority } = health;
-  const [first, ...others] = alive.filter(isFar);
+  const [first, ...otherReplicas] = alive.filter(isFar);
   const distances = alive.map(({ conditions }) => conditions.distance ?? ZERO).sort((a, b) => a - b);
   // The best case: the nearest replica is the candidate, and waits for the last vote of a majority.
-  const way = (distances[0] ?? 0) + (distances[majority - 1] ?? 0);
-  if (first === undefined || majority < 2 || 2 * way < config.electionTimeout.min) return undefined;
+  const quorumDistance = (distances[0] ?? 0) + (distances[majority - 1] ?? 0);
+  if (first === undefined || majority < 2 || 2 * quorumDistance < config.electionTimeout.min) return undefined;
   return {
     reason: "Votes travel so far that a candidate may time out before they arrive.",
-    ...suggestMovingBack([first, ...others]),
+    ...suggestMovingBack([first, ...otherReplicas]),
   };
 }

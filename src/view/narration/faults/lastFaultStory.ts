@@ -47,7 +47,7 @@ const MESSAGE_STORIES: Readonly<Record<Extract<Command, { kind: "message" }>["ac
 };
 
 /** Commands that other stories cover, or that leave nothing to explain. */
-type ToldElsewhere =
+type CommandWithoutFaultStory =
   | Exclude<Command["kind"], FaultKind>
   | ("crash" | "restart" | "wipe" | "pause" | "resume" | "slow" | "acceptWrites" | "distance" | "isolate")
   | ("promote" | "transfer" | "timeOut" | "removeReplica" | "replaceReplica" | "forceNewCluster")
@@ -69,7 +69,7 @@ function narrateActiveFault(context: StoryContext, { command, replica, leader }:
     case "refuseWrites":
       return replica && narrateRejectedReplication(context, replica, leader);
     default:
-      command.kind satisfies ToldElsewhere;
+      command.kind satisfies CommandWithoutFaultStory;
       return undefined;
   }
 }
@@ -85,30 +85,30 @@ function explainWipe(context: StoryContext, replica: ReplicaSummary, at: Micros)
 function describePastFault(context: StoryContext, { command, at, replica, leader }: LastFault): Story | undefined {
   if (command.kind === "message") return MESSAGE_STORIES[command.action.kind];
   if (replica === undefined) return undefined;
-  const who = nameOf(replica.replicaId);
+  const replicaName = nameOf(replica.replicaId);
   const isElectedLeader = replica === leader && electsLeader(context.config);
   if (command.kind === "wipe")
-    return { sentence: `${who} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
+    return { sentence: `${replicaName} restarted with an empty disk.`, reason: explainWipe(context, replica, at) };
   if (command.kind === "pause" && command.lasts !== undefined && !replica.conditions.paused)
     return {
-      sentence: `${who} was paused for ${formatDuration(command.lasts)}.`,
+      sentence: `${replicaName} was paused for ${formatDuration(command.lasts)}.`,
       reason: "Its messages waited until it resumed.",
     };
   if (command.kind === "timeOut")
     return {
-      sentence: `${who}'s election timer fired early.`,
+      sentence: `${replicaName}'s election timer fired early.`,
       reason: context.config.rules.preVote
         ? "With pre-vote, replicas that still hear a leader refuse an election."
         : "Without pre-vote, a timeout starts a new term, even under a healthy leader.",
     };
   if (command.kind === "transfer" && isElectedLeader)
     return {
-      sentence: `Leadership has moved to ${who}.`,
+      sentence: `Leadership has moved to ${replicaName}.`,
       reason: "A planned transfer does not have to wait for a timeout.",
     };
   if (command.kind === "promote" && electsLeader(context.config))
     return {
-      sentence: `${who} was promoted without an election.`,
+      sentence: `${replicaName} was promoted without an election.`,
       reason: "No vote checked that it had every acknowledged write.",
     };
   return undefined;
@@ -118,10 +118,10 @@ function narratePastFault(context: StoryContext, fault: LastFault): Story | unde
   const { facts, health } = context;
   const target = fault.leader ?? health.alive[0];
   if (target === undefined || between(fault.at, facts.virtualNow) > PAST_FAULT_STORY_TIME) return undefined;
-  const told = describePastFault(context, fault);
+  const faultStory = describePastFault(context, fault);
   return (
-    told && {
-      ...told,
+    faultStory && {
+      ...faultStory,
       question: "What if the network fails instead?",
       step: createIsolateButton(target.replicaId, facts.clients),
     }
@@ -138,9 +138,9 @@ function describeElectionSince({ past }: StoryContext, { command, at, leader, re
 /** Undefined if the last command was no fault. Omit `leader` in a leaderless cluster. */
 export function narrateLastFault(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
   const { past, health } = context;
-  const done = past.done.findLast(({ command, isOwn }) => isOwn || command.kind !== "resume");
-  if (done === undefined || !done.isOwn || health.total === 1) return undefined;
-  const { command, event } = done;
+  const lastCommand = past.done.findLast(({ command, isOwn }) => isOwn || command.kind !== "resume");
+  if (lastCommand === undefined || !lastCommand.isOwn || health.total === 1) return undefined;
+  const { command, event } = lastCommand;
   const replica = health.alive.find(({ replicaId }) => "replicaId" in command && replicaId === command.replicaId);
   const fault = { command, at: event.at, replica, leader };
   const story = narrateActiveFault(context, fault) ?? narratePastFault(context, fault);

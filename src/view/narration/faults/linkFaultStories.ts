@@ -28,10 +28,11 @@ function explainLink(
   { from, to }: Link,
   leader?: ReplicaSummary,
 ): string | undefined {
-  const ends = [from, to];
-  if (!ends.every((end) => isClient(end) || health.alive.some(({ replicaId }) => replicaId === end))) return undefined;
-  const hasLeaderEnd = leader !== undefined && ends.includes(leader.replicaId);
-  if (ends.some(isClient)) {
+  const endpoints = [from, to];
+  if (!endpoints.every((end) => isClient(end) || health.alive.some(({ replicaId }) => replicaId === end)))
+    return undefined;
+  const hasLeaderEnd = leader !== undefined && endpoints.includes(leader.replicaId);
+  if (endpoints.some(isClient)) {
     return hasLeaderEnd
       ? "The client's writes need this link, because only the leader accepts them."
       : "A client that gets no answer tries another replica.";
@@ -47,11 +48,12 @@ function explainLink(
 
 export function narrateDisconnectedLink(context: StoryContext, link: Link, leader?: ReplicaSummary): Story | undefined {
   const { from, to } = link;
-  const isCut = (a: Address, b: Address): boolean => context.facts.cuts.some((cut) => cut.from === a && cut.to === b);
+  const isDisconnected = (a: Address, b: Address): boolean =>
+    context.facts.cuts.some((blocked) => blocked.from === a && blocked.to === b);
   const reason = explainLink(context, link, leader);
-  if (reason === undefined || !isCut(from, to)) return undefined;
+  if (reason === undefined || !isDisconnected(from, to)) return undefined;
   return {
-    sentence: isCut(to, from)
+    sentence: isDisconnected(to, from)
       ? `${nameLink(link)} is down.`
       : `Messages from ${nameOf(from)} do not reach ${nameOf(to)}.`,
     reason,

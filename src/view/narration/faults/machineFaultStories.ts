@@ -18,8 +18,8 @@ function explainSlowDisk({ health }: StoryContext, replica: ReplicaSummary, lead
       ? "A write is acknowledged only once it is on a disk."
       : "The leader syncs while a write travels to the followers, which can hide the delay.";
   }
-  if (!canWriteWithout(health, leader, (one) => one === replica)) return "Writes must wait for this disk.";
-  return canWriteWithout(health, leader, (one) => one !== leader && one.conditions.extraDiskSync > 0)
+  if (!canWriteWithout(health, leader, (candidate) => candidate === replica)) return "Writes must wait for this disk.";
+  return canWriteWithout(health, leader, (candidate) => candidate !== leader && candidate.conditions.extraDiskSync > 0)
     ? "Writes can be acknowledged without waiting for this disk."
     : "Writes must wait for one of the slow disks.";
 }
@@ -30,18 +30,18 @@ export function narrateDiskFault(
   leader?: ReplicaSummary,
 ): Story | undefined {
   const { replicaId, disk, conditions } = replica;
-  const who = nameOf(replicaId);
+  const replicaName = nameOf(replicaId);
   if (disk.lies) {
     return {
-      sentence: `${who}'s disk confirms writes before they are safe.`,
-      reason: `Clients cannot notice that while ${who} keeps running.`,
-      question: `What if ${who} crashes now?`,
+      sentence: `${replicaName}'s disk confirms writes before they are safe.`,
+      reason: `Clients cannot notice that while ${replicaName} keeps running.`,
+      question: `What if ${replicaName} crashes now?`,
       step: createKillButton(replicaId),
     };
   }
   if (conditions.extraDiskSync === 0) return undefined;
   return {
-    sentence: `${who}'s disk takes ${formatDuration(conditions.extraDiskSync)} longer to sync.`,
+    sentence: `${replicaName}'s disk takes ${formatDuration(conditions.extraDiskSync)} longer to sync.`,
     reason: explainSlowDisk(context, replica, leader),
     question: "What if the disk were healthy?",
     step: createCommandButton("Restore disk speed", { kind: "disk", replicaId, syncTime: ZERO, lies: false }),
@@ -50,11 +50,11 @@ export function narrateDiskFault(
 
 export function narrateCorruptRecord({ replicaId, disk }: ReplicaSummary): Story | undefined {
   if (!disk.damaged) return undefined;
-  const who = nameOf(replicaId);
+  const replicaName = nameOf(replicaId);
   return {
-    sentence: `A record on ${who}'s disk is corrupt.`,
-    reason: `Clients cannot notice that, because ${who} answers from memory.`,
-    question: `What if ${who} has to restart?`,
+    sentence: `A record on ${replicaName}'s disk is corrupt.`,
+    reason: `Clients cannot notice that, because ${replicaName} answers from memory.`,
+    question: `What if ${replicaName} has to restart?`,
     step: createKillButton(replicaId),
   };
 }
@@ -74,14 +74,14 @@ export function narrateWrongClock(context: StoryContext, replica: ReplicaSummary
   const { replicaId } = replica;
   const { clockOffset, clockDrift } = replica.conditions;
   if (clockOffset === 0 && clockDrift === 0) return undefined;
-  const who = nameOf(replicaId);
+  const replicaName = nameOf(replicaId);
   const error =
     clockDrift === 0 ? `is ${clockOffset > 0 ? "ahead" : "behind"}` : `runs ${clockDrift > 0 ? "fast" : "slow"}`;
   return {
-    sentence: `${who}'s clock ${error}.`,
+    sentence: `${replicaName}'s clock ${error}.`,
     reason: explainWrongClock(context, replica),
     question: "What if it showed the right time?",
-    step: createCommandButton(`Correct ${who}'s clock`, { kind: "clock", replicaId, offset: ZERO, drift: 0 }),
+    step: createCommandButton(`Correct ${replicaName}'s clock`, { kind: "clock", replicaId, offset: ZERO, drift: 0 }),
   };
 }
 
@@ -92,17 +92,17 @@ export function narrateRejectedReplication(
   leader?: ReplicaSummary,
 ): Story | undefined {
   if (!replica.conditions.refusesWrites || (leader !== undefined && replica !== leader)) return undefined;
-  const who = nameOf(replica.replicaId);
+  const replicaName = nameOf(replica.replicaId);
   const next = { question: "What if it accepted them again?", step: createAcceptWritesButton(replica.replicaId) };
   if (replica === leader) {
     return {
-      sentence: `${who} would reject replicated writes, but is the leader.`,
+      sentence: `${replicaName} would reject replicated writes, but is the leader.`,
       reason: "A leader gets its writes from clients, so this fault affects only a follower.",
       ...next,
     };
   }
   return {
-    sentence: `${who} stores no new writes.`,
+    sentence: `${replicaName} stores no new writes.`,
     reason: canAllCoordinateWrites(health)
       ? "Enough other replicas store each write."
       : "Some replicas cannot reach a quorum for a write.",

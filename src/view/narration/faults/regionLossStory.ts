@@ -25,7 +25,7 @@ function withClause(story: Story, clause: string, equivalents: readonly string[]
   // A phrase must be a whole clause, and not the end of a longer list of names.
   const phrase = new RegExp(`(^|[:.] )(?:${equivalents.join("|")})(?=[.])`);
   const sentence = phrase.test(story.sentence)
-    ? story.sentence.replace(phrase, (_, before: string) => `${before}${clause}`)
+    ? story.sentence.replace(phrase, (_, prefix: string) => `${prefix}${clause}`)
     : `${clause}. ${story.sentence}`;
   return pickFittingHeadline(sentence, story.sentence) === sentence
     ? { ...story, sentence }
@@ -33,26 +33,26 @@ function withClause(story: Story, clause: string, equivalents: readonly string[]
 }
 
 /** Offers the whole region back where the story offers to restart or replace one of its replicas. */
-function withRestoreButton(story: Story, { facts }: StoryContext, down: readonly Region[]): Story {
-  const { about: _, note: _note, ...told } = story;
-  const offered = story.step?.action.kind === "give" ? story.step.action.commands[0] : undefined;
-  if (offered?.kind !== "restart" && offered?.kind !== "replaceReplica") return story;
-  const region = down.find(({ replicas }) => replicas.includes(offered.replicaId));
-  const [first, ...more] = region === undefined ? [] : listRestoreCommands(facts, region);
+function withRestoreButton(story: Story, { facts }: StoryContext, downRegions: readonly Region[]): Story {
+  const { about: _, note: _note, ...baseStory } = story;
+  const offeredCommand = story.step?.action.kind === "give" ? story.step.action.commands[0] : undefined;
+  if (offeredCommand?.kind !== "restart" && offeredCommand?.kind !== "replaceReplica") return story;
+  const region = downRegions.find(({ replicas }) => replicas.includes(offeredCommand.replicaId));
+  const [first, ...otherCommands] = region === undefined ? [] : listRestoreCommands(facts, region);
   if (region === undefined || first === undefined) return story;
   const name = `Restore ${formatRegions([region])}`;
   return {
-    ...told,
+    ...baseStory,
     question: "What happens when the region returns?",
-    step: { label: name, action: { kind: "give", commands: [first, ...more], name } },
+    step: { label: name, action: { kind: "give", commands: [first, ...otherCommands], name } },
   };
 }
 
-function narrateOutage(story: Story, { health, facts }: StoryContext, down: readonly Region[]): Story {
+function narrateOutage(story: Story, { health, facts }: StoryContext, downRegions: readonly Region[]): Story {
   const { alive, dead, total, rules, leaders } = health;
-  const clause = `${formatRegions(down)} ${isOrAre(down)} down`;
-  const lost = dead.filter(({ replicaId }) => down.some(({ replicas }) => replicas.includes(replicaId)));
-  const isOnlyLoss = lost.length === dead.length;
+  const clause = `${formatRegions(downRegions)} ${isOrAre(downRegions)} down`;
+  const lostReplicas = dead.filter(({ replicaId }) => downRegions.some(({ replicas }) => replicas.includes(replicaId)));
+  const isOnlyLoss = lostReplicas.length === dead.length;
   // A controller's stories name the more precise cause, such as the in-sync set.
   const isCause =
     isOnlyLoss && !facts.controller && !canSustainWrites(rules, listReplicaIds(alive), leaders[0]?.replicaId);
@@ -62,29 +62,31 @@ function narrateOutage(story: Story, { health, facts }: StoryContext, down: read
       sentence: `Writes have stopped: ${clause}.`,
       reason: prefixReason(
         story,
-        `${down.length === 1 ? "It holds" : "They hold"} ${spellNumber(lost.length)} of the ${spellNumber(total)} replicas`,
+        `${downRegions.length === 1 ? "It holds" : "They hold"} ${spellNumber(lostReplicas.length)} of the ${spellNumber(total)} replicas`,
       ),
     };
   const survivors = isOnlyLoss ? [`${formatReplicaNames(alive)} remains?`] : [];
-  return withClause(story, clause, [`${formatReplicaNames(lost)} ${isOrAre(lost)} down`, ...survivors]);
+  return withClause(story, clause, [`${formatReplicaNames(lostReplicas)} ${isOrAre(lostReplicas)} down`, ...survivors]);
 }
 
 function narrateIsolation(story: Story, facts: StoryState, regions: readonly Region[]): Story {
-  const isolated = regions.filter((region) => isRegionIsolated(facts, region));
-  if (isolated.length > 2 && isolated.length === regions.length)
+  const isolatedRegions = regions.filter((region) => isRegionIsolated(facts, region));
+  if (isolatedRegions.length > 2 && isolatedRegions.length === regions.length)
     return { ...story, reason: prefixReason(story, "The regions are isolated from each other") };
   const phraseOf = (region: Region): string => {
     const { inside } = splitByRegion(facts, region);
     return `${formatReplicaNames(inside)} ${isOrAre(inside)} isolated`;
   };
   const region =
-    isolated.find((one) => story.sentence.includes(phraseOf(one))) ??
-    isolated.toSorted((a, b) => a.replicas.length - b.replicas.length)[0];
+    isolatedRegions.find((candidate) => story.sentence.includes(phraseOf(candidate))) ??
+    isolatedRegions.toSorted((a, b) => a.replicas.length - b.replicas.length)[0];
   if (region === undefined) return story;
   // Isolating one of two regions isolates both, so the story names both.
-  const how =
-    regions.length === 2 ? `isolated from ${formatRegions(regions.filter((one) => one !== region))}` : "isolated";
-  return withClause(story, `${formatRegions([region])} is ${how}`, [phraseOf(region)]);
+  const isolationText =
+    regions.length === 2
+      ? `isolated from ${formatRegions(regions.filter((candidate) => candidate !== region))}`
+      : "isolated";
+  return withClause(story, `${formatRegions([region])} is ${isolationText}`, [phraseOf(region)]);
 }
 
 export function withRegionLoss(story: Story, facts: StoryState): Story {
@@ -94,8 +96,8 @@ export function withRegionLoss(story: Story, facts: StoryState): Story {
   const regions = config.cluster.regions.filter(
     (region) => splitByRegion(context.health.facts, region).inside.length > 0,
   );
-  const down = regions.filter((region) => splitByRegion(facts, region).inside.every(({ alive }) => !alive));
-  return down.length === 0
+  const downRegions = regions.filter((region) => splitByRegion(facts, region).inside.every(({ alive }) => !alive));
+  return downRegions.length === 0
     ? narrateIsolation(story, facts, regions)
-    : withRestoreButton(narrateOutage(story, context, down), context, down);
+    : withRestoreButton(narrateOutage(story, context, downRegions), context, downRegions);
 }

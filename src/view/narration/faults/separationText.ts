@@ -4,9 +4,13 @@ import { type ClusterHealth, findReachableReplicas, hasElectionQuorum } from "..
 
 /** True if no message passes between `group` and the other live voters, in either direction. */
 function isIsolated({ alive, facts }: ClusterHealth, group: readonly ReplicaSummary[]): boolean {
-  const isCut = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
-    facts.cuts.some(({ from, to }) => from === one.replicaId && to === other.replicaId);
-  return alive.every((other) => group.includes(other) || group.every((one) => isCut(one, other) && isCut(other, one)));
+  const isDisconnected = (source: ReplicaSummary, target: ReplicaSummary): boolean =>
+    facts.cuts.some(({ from, to }) => from === source.replicaId && to === target.replicaId);
+  return alive.every(
+    (outsider) =>
+      group.includes(outsider) ||
+      group.every((member) => isDisconnected(member, outsider) && isDisconnected(outsider, member)),
+  );
 }
 
 /** Completes "r4 and r5 are …". Each replica of `group` must have lost a link. */

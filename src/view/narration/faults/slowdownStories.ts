@@ -32,42 +32,45 @@ const SLOW_LINK_FACTOR = 1.05;
 
 /** Considers links within a region, and links between a client and its own replica. */
 function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContext): readonly Link[] {
-  const regionOf = (id: Address) => cluster.regions.findIndex(({ replicas }) => replicas.some((one) => one === id));
+  const regionOf = (id: Address) =>
+    cluster.regions.findIndex(({ replicas }) => replicas.some((replica) => replica === id));
   const ids = health.facts.replicas.map(({ replicaId }) => replicaId);
-  const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
+  const pairs = ids.flatMap((id, index) => ids.slice(index + 1).map((otherId) => [id, otherId] as const));
   const links = [
-    ...near.filter(([id, other]) => regionOf(id) === regionOf(other)),
+    ...pairs.filter(([id, otherId]) => regionOf(id) === regionOf(otherId)),
     ...(hasController(cluster) && cluster.regions.length === 0 ? ids.map((id) => [id, CONTROLLER] as const) : []),
     ...facts.clients.map(({ home, clientId }) => [home, clientId] as const),
   ];
-  const usual = { ...network, overrides: [] };
-  return links.filter(([from, to]) => roundTrip(network, from, to) >= SLOW_LINK_FACTOR * roundTrip(usual, from, to));
+  const networkWithoutOverrides = { ...network, overrides: [] };
+  return links.filter(
+    ([from, to]) => roundTrip(network, from, to) >= SLOW_LINK_FACTOR * roundTrip(networkWithoutOverrides, from, to),
+  );
 }
 
 function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Story {
   const [[from, to] = []] = links;
-  const shop = facts.clients.find(({ clientId }) => clientId === to);
+  const client = facts.clients.find(({ clientId }) => clientId === to);
   const sentence =
     links.length > 1 || from === undefined || to === undefined
       ? `${capitalize(spellNumber(links.length))} links are slow.`
-      : `The link between ${nameOf(from)} and ${to === CONTROLLER ? "the " : ""}${shop === undefined ? nameOf(to) : "its client"} is slow.`;
+      : `The link between ${nameOf(from)} and ${to === CONTROLLER ? "the " : ""}${client === undefined ? nameOf(to) : "its client"} is slow.`;
   return { sentence, reason: "Messages take longer on a slow link." };
 }
 
-/** True if a write can reach its quorum without the replicas that satisfy `isLate`. */
+/** True if a write can reach its quorum without the replicas that satisfy `isExcluded`. */
 export function canWriteWithout(
   health: ClusterHealth,
   leader: ReplicaSummary | undefined,
-  isLate: (replica: ReplicaSummary) => boolean,
+  isExcluded: (replica: ReplicaSummary) => boolean,
 ): boolean {
   const { facts, config } = health;
   const replicas = facts.replicas.map((replica) =>
-    isLate(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
+    isExcluded(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
   );
-  const quick = assessClusterHealth({ ...facts, replicas }, config);
-  if (leader === undefined) return canAllCoordinateWrites(quick);
+  const healthWithoutSlowdown = assessClusterHealth({ ...facts, replicas }, config);
+  if (leader === undefined) return canAllCoordinateWrites(healthWithoutSlowdown);
   const quorum = currentRulesOf(health, leader).writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
-  return meetsQuorum(quorum, findStoringReplicas(quick, leader));
+  return meetsQuorum(quorum, findStoringReplicas(healthWithoutSlowdown, leader));
 }
 
 const MAX_NAMED_REPLICAS = 3;
@@ -95,27 +98,29 @@ function explainWritesWithout({ config }: StoryContext, leader?: ReplicaSummary)
 /** The story when writes do not wait for the slow replicas, and some of those have a backlog. */
 function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: ReplicaSummary): Story | undefined {
   const { health, run } = context;
-  const behind = health.alive.filter((one) => isSlow(one) && hasBacklog(context, one));
-  const [first] = behind;
+  const backloggedReplicas = health.alive.filter((replica) => isSlow(replica) && hasBacklog(context, replica));
+  const [first] = backloggedReplicas;
   if (first === undefined || (leader && isSlow(leader)) || !canWriteWithout(health, leader, isSlow)) return undefined;
-  const isGrowing =
+  const isBacklogGrowing =
     run.workload.writesPerSecond > 0 &&
-    behind.every(({ conditions, inboxDepth }) => inboxDepth > 0 && estimateSlowLoad(run, conditions.slowFactor) > 1);
-  const backlog = `${nameSubject(behind)} ${isGrowing ? "falling behind" : "slow and behind"}.`;
-  const cause = isGrowing
-    ? `Messages arrive faster than ${behind.length === 1 ? "it" : "they"} can process them. `
+    backloggedReplicas.every(
+      ({ conditions, inboxDepth }) => inboxDepth > 0 && estimateSlowLoad(run, conditions.slowFactor) > 1,
+    );
+  const backlog = `${nameSubject(backloggedReplicas)} ${isBacklogGrowing ? "falling behind" : "slow and behind"}.`;
+  const cause = isBacklogGrowing
+    ? `Messages arrive faster than ${backloggedReplicas.length === 1 ? "it" : "they"} can process them. `
     : "";
-  const who = nameOf(first.replicaId);
+  const replicaName = nameOf(first.replicaId);
   const write = findBackloggedWrite(context, first);
   return {
     about: first.replicaId,
     backlog,
-    sentence: pickFittingHeadline(`${backlog} ${describeWritesWithout(context, behind)}`, backlog),
+    sentence: pickFittingHeadline(`${backlog} ${describeWritesWithout(context, backloggedReplicas)}`, backlog),
     reason: `${cause}${explainWritesWithout(context, leader)}`,
     ...(write !== undefined && {
       more: restore,
-      question: `What does a search on ${who} return?`,
-      step: createSearchButton(`Search on ${who}`, first.replicaId, write),
+      question: `What does a search on ${replicaName} return?`,
+      step: createSearchButton(`Search on ${replicaName}`, first.replicaId, write),
     }),
   };
 }
@@ -124,14 +129,14 @@ function narrateBacklog(context: StoryContext, restore: StoryButton, leader?: Re
 function describeWaitingClients({ health, facts }: StoryContext, slow: readonly ReplicaSummary[]): string | undefined {
   if (rotatesAllRequests(health.config))
     return "Clients rotate over the replicas, so they may wait longer for some answers.";
-  const waiting = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
-  if (waiting.length === 0) return undefined;
-  return `${formatClientsByReplica(waiting, facts.clients)} may wait longer for an answer.`;
+  const waitingClients = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
+  if (waitingClients.length === 0) return undefined;
+  return `${formatClientsByReplica(waitingClients, facts.clients)} may wait longer for an answer.`;
 }
 
 function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummary[], leader?: ReplicaSummary): Story {
   const { health, facts, run } = context;
-  const who = `${nameSubject(slow)} slow`;
+  const subject = `${nameSubject(slow)} slow`;
   if (leader !== undefined && slow.includes(leader)) {
     return {
       sentence: `${nameOf(leader.replicaId)} is slow, and so are writes.`,
@@ -139,7 +144,7 @@ function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummar
     };
   }
   if (!canWriteWithout(health, leader, isSlow)) {
-    return { sentence: `${who}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
+    return { sentence: `${subject}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
   }
   const keepsUp =
     describeStalledClients(facts) === undefined &&
@@ -149,7 +154,9 @@ function narrateSlowReplicas(context: StoryContext, slow: readonly ReplicaSummar
         inboxDepth <= MAX_ROUTINE_INBOX && estimateSlowLoad(run, conditions.slowFactor) < COMFORTABLE_LOAD,
     );
   return {
-    sentence: keepsUp ? `${who}, but fast enough to keep up.` : `${who}. ${describeWritesWithout(context, slow)}`,
+    sentence: keepsUp
+      ? `${subject}, but fast enough to keep up.`
+      : `${subject}. ${describeWritesWithout(context, slow)}`,
     reason: describeWaitingClients(context, slow) ?? explainWritesWithout(context, leader),
   };
 }
@@ -158,13 +165,13 @@ const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink
 
 /** Ends the slowness of every replica and link. Undefined if nothing is slow. */
 export function offerNormalSpeed(context: StoryContext): StoryButton | undefined {
-  const [first, ...others] = [
+  const [first, ...otherCommands] = [
     ...findSlowLinks(context).flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
     ...context.health.alive
       .filter(isSlow)
       .map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
   ];
-  return first && createCommandButton("Restore normal speed", first, ...others);
+  return first && createCommandButton("Restore normal speed", first, ...otherCommands);
 }
 
 /** Returns undefined if nothing is slow, or was until recently. Omit `leader` in a leaderless cluster. */
@@ -173,12 +180,12 @@ export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary):
   if (step === undefined) return narrateRestoredSpeed(context);
   const slow = context.health.alive.filter(isSlow);
   const links = findSlowLinks(context);
-  const told =
+  const baseStory =
     narrateBacklog(context, step, leader) ??
     (links.length === 0
       ? narrateSlowReplicas(context, slow, leader)
       : slow.length === 0
         ? narrateSlowLinks(context, links)
         : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." });
-  return { question: "What if nothing were slow?", step, ...told };
+  return { question: "What if nothing were slow?", step, ...baseStory };
 }

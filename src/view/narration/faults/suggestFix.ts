@@ -32,48 +32,62 @@ function reconnect(facts: ClusterHealthInputs, change: SupposedChange): ClusterH
   if (metadata !== undefined)
     return { ...facts, metadata: supposeMetadata(metadata, replicaIds(Math.max(...ids)), change) };
   if (controller === undefined) return facts;
-  const after = supposeController(controller, replicaIds(Math.max(...ids)), change);
-  if (after.group !== undefined || after.status !== "up") return { ...facts, controller: after };
-  return { ...facts, controller: { ...after, connected: ids.filter((id) => isConnected(cuts, id, CONTROLLER)) } };
+  const controllerAfter = supposeController(controller, replicaIds(Math.max(...ids)), change);
+  if (controllerAfter.group !== undefined || controllerAfter.status !== "up")
+    return { ...facts, controller: controllerAfter };
+  return {
+    ...facts,
+    controller: { ...controllerAfter, connected: ids.filter((id) => isConnected(cuts, id, CONTROLLER)) },
+  };
 }
 
 function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] {
-  const remedy = (step: StoryButton, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
+  const createRemedy = (step: StoryButton, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
     step,
     after: reconnect(
-      { ...facts, replicas: facts.replicas.map((one) => (one === replica ? { ...one, ...change } : one)) },
+      {
+        ...facts,
+        replicas: facts.replicas.map((candidate) => (candidate === replica ? { ...candidate, ...change } : candidate)),
+      },
       { started: replica.replicaId },
     ),
   });
-  const ending = (fault: "paused" | "refusesWrites", stepFor: (id: ReplicaId) => StoryButton) =>
+  const remediesForFault = (fault: "paused" | "refusesWrites", createButton: (id: ReplicaId) => StoryButton) =>
     alive
       .filter(({ conditions }) => conditions[fault])
-      .map((one) => remedy(stepFor(one.replicaId), one, { conditions: { ...one.conditions, [fault]: false } }));
-  const started = dead.map((one) =>
-    remedy(createRestartButton(one.replicaId), one, { alive: true, role: one.role === "peer" ? "peer" : "follower" }),
+      .map((replica) =>
+        createRemedy(createButton(replica.replicaId), replica, {
+          conditions: { ...replica.conditions, [fault]: false },
+        }),
+      );
+  const restartRemedies = dead.map((replica) =>
+    createRemedy(createRestartButton(replica.replicaId), replica, {
+      alive: true,
+      role: replica.role === "peer" ? "peer" : "follower",
+    }),
   );
-  const healed =
+  const healRemedies =
     facts.cuts.length === 0
       ? []
       : [{ step: createHealButton(), after: reconnect({ ...facts, cuts: [] }, { groups: [] }) }];
   const repairs = facts.controller === undefined ? [] : listControllerRepairs(facts.controller);
   return [
     ...repairs.map(({ step, ...change }) => ({ step, after: reconnect(facts, change) })),
-    ...healed,
-    ...started,
-    ...ending("paused", createResumeButton),
-    ...ending("refusesWrites", createAcceptWritesButton),
+    ...healRemedies,
+    ...restartRemedies,
+    ...remediesForFault("paused", createResumeButton),
+    ...remediesForFault("refusesWrites", createAcceptWritesButton),
   ];
 }
 
 /**
- * Suggests the first action whose result satisfies `works`, or else any recovery action. Undefined if there is none.
+ * Suggests the first action whose result satisfies `isFixed`, or else any recovery action. Undefined if there is none.
  */
 export function suggestFix(
   health: ClusterHealth,
-  works: (after: ClusterHealth) => boolean,
+  isFixed: (healthAfter: ClusterHealth) => boolean,
 ): StorySuggestion | undefined {
   const remedies = listRemedies(health);
-  const best = remedies.find(({ after }) => works(assessClusterHealth(after, health.config))) ?? remedies[0];
-  return best && { question: "How can writes resume?", step: best.step };
+  const bestRemedy = remedies.find(({ after }) => isFixed(assessClusterHealth(after, health.config))) ?? remedies[0];
+  return bestRemedy && { question: "How can writes resume?", step: bestRemedy.step };
 }

@@ -53,44 +53,46 @@ interface UnavailableReplicas {
 
 /** Groups the replicas that are unavailable to `leader` by cause. The groups do not overlap. */
 export function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary): UnavailableReplicas {
-  const near = findReachableReplicas(health, leader).filter((replica) => replica !== leader);
-  const awake = near.filter(isResponsive);
+  const reachableFollowers = findReachableReplicas(health, leader).filter((replica) => replica !== leader);
+  const responsiveReplicas = reachableFollowers.filter(isResponsive);
   return {
     dead: health.dead,
     cutOff: findUnreachableReplicas(health, leader),
-    paused: near.filter((replica) => !isResponsive(replica)),
-    refusing: awake.filter(({ conditions }) => conditions.refusesWrites),
-    damaged: awake.filter(({ quarantined, conditions }) => quarantined && !conditions.refusesWrites),
+    paused: reachableFollowers.filter((replica) => !isResponsive(replica)),
+    refusing: responsiveReplicas.filter(({ conditions }) => conditions.refusesWrites),
+    damaged: responsiveReplicas.filter(({ quarantined, conditions }) => quarantined && !conditions.refusesWrites),
   };
 }
 
 /** Says which replicas are unavailable and why. Undefined if all are available. */
-function describeUnavailable(health: ClusterHealth, away: UnavailableReplicas): string | undefined {
-  const said = describeReplicaStates(
-    [away.dead, "down"],
-    [away.cutOff, describeSeparation(health, away.cutOff)],
-    [away.paused, "paused"],
-    [away.damaged, "corrupted"],
+function describeUnavailable(health: ClusterHealth, unavailable: UnavailableReplicas): string | undefined {
+  const stateTexts = describeReplicaStates(
+    [unavailable.dead, "down"],
+    [unavailable.cutOff, describeSeparation(health, unavailable.cutOff)],
+    [unavailable.paused, "paused"],
+    [unavailable.damaged, "corrupted"],
   );
-  const { refusing } = away;
+  const { refusing } = unavailable;
   if (refusing.length > 0)
-    said.push(`${formatReplicaNames(refusing)} ${refusing.length === 1 ? "rejects" : "reject"} writes`);
-  return said.length === 0 ? undefined : formatList(said);
+    stateTexts.push(`${formatReplicaNames(refusing)} ${refusing.length === 1 ? "rejects" : "reject"} writes`);
+  return stateTexts.length === 0 ? undefined : formatList(stateTexts);
 }
 
 /** Explains why writes still succeed, or which clients have to wait. */
 function explainWriteAvailability({ health, facts }: StoryContext, leader: ReplicaSummary): string {
-  const who = nameOf(leader.replicaId);
-  const beyond = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
-  if (beyond.length > 0) {
-    return `${formatClientsByReplica(beyond, facts.clients)} cannot reach ${who} and must wait.`;
+  const leaderName = nameOf(leader.replicaId);
+  const disconnectedClients = facts.clients.filter(
+    ({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId),
+  );
+  if (disconnectedClients.length > 0) {
+    return `${formatClientsByReplica(disconnectedClients, facts.clients)} cannot reach ${leaderName} and must wait.`;
   }
-  const stranded = facts.clients.filter(({ strandedAt }) => strandedAt !== undefined);
-  if (stranded.length > 0) return describeWaitingClients(stranded, facts.clients);
-  const needed = countRequiredAcks(health, leader);
-  return needed === 1
-    ? `${who} acknowledges writes without waiting for a follower.`
-    : `A write needs ${formatReplicaCount(needed)}, and ${spellNumber(countAvailableAcks(health, leader))} are available.`;
+  const strandedClients = facts.clients.filter(({ strandedAt }) => strandedAt !== undefined);
+  if (strandedClients.length > 0) return describeWaitingClients(strandedClients, facts.clients);
+  const requiredAcks = countRequiredAcks(health, leader);
+  return requiredAcks === 1
+    ? `${leaderName} acknowledges writes without waiting for a follower.`
+    : `A write needs ${formatReplicaCount(requiredAcks)}, and ${spellNumber(countAvailableAcks(health, leader))} are available.`;
 }
 
 export function suggestForUnavailable(
@@ -99,9 +101,13 @@ export function suggestForUnavailable(
 ): StorySuggestion {
   const [first] = [...dead, ...cutOff, ...paused, ...refusing];
   if (first === undefined) return { note: "The leader is sending the data again to repair the corruption." };
-  const about = first.replicaId;
+  const subjectId = first.replicaId;
   return refusing.includes(first)
-    ? { about, question: `What is ${nameOf(about)} missing by now?`, step: createAcceptWritesButton(about) }
+    ? {
+        about: subjectId,
+        question: `What is ${nameOf(subjectId)} missing by now?`,
+        step: createAcceptWritesButton(subjectId),
+      }
     : suggestRecovery(context, first, cutOff.includes(first));
 }
 
@@ -110,26 +116,31 @@ function narrateFailover(
   { health: { dead, majority }, facts, losses, past, config }: StoryContext,
   leader: ReplicaSummary,
 ): Story | undefined {
-  const former = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
-  const before = dead.find(
-    (one) => one.role === "leader" && one.replicaId === former?.replicaId && one.term === former.term,
+  const formerLeadership = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
+  const formerLeader = dead.find(
+    (replica) =>
+      replica.role === "leader" &&
+      replica.replicaId === formerLeadership?.replicaId &&
+      replica.term === formerLeadership.term,
   );
-  if (former === undefined || before === undefined || losses.total > 0) return undefined;
-  const won = findElectionWin(past, leader.replicaId);
-  if (past.done.some(({ command, event }) => disablesReplica(command) && event.sequence > (won?.sequence ?? 0)))
+  if (formerLeadership === undefined || formerLeader === undefined || losses.total > 0) return undefined;
+  const electionWin = findElectionWin(past, leader.replicaId);
+  if (past.done.some(({ command, event }) => disablesReplica(command) && event.sequence > (electionWin?.sequence ?? 0)))
     return undefined;
   // The settings and the number of voters may have changed since it died.
-  const { needed = majority } = former;
-  const [are, have] = needed === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
+  const { needed = majority } = formerLeadership;
+  const [areOrWere, haveOrHad] = needed === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
   return {
     sentence: `${nameOf(leader.replicaId)} is the new leader. Nothing was lost.`,
     explains: "strayRequests",
     readsLogs: true,
-    ...(won === undefined ? {} : { more: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, won) }),
+    ...(electionWin === undefined
+      ? {}
+      : { more: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, electionWin) }),
     reason:
       needed >= majority || (facts.group !== undefined && needed > 1)
-        ? `Writes ${are} acknowledged (confirmed to the client) only once ${formatReplicaCount(needed)} ${have} them.`
-        : `That was luck: ${nameOf(before.replicaId)} acknowledged writes before ${needed === 1 ? "any follower" : "a majority"} had them.`,
+        ? `Writes ${areOrWere} acknowledged (confirmed to the client) only once ${formatReplicaCount(needed)} ${haveOrHad} them.`
+        : `That was luck: ${nameOf(formerLeader.replicaId)} acknowledged writes before ${needed === 1 ? "any follower" : "a majority"} had them.`,
   };
 }
 
@@ -146,55 +157,67 @@ function canReplace({ facts, health }: StoryContext): boolean {
 /** Returns undefined if every replica is available to `leader`. */
 export function narrateUnavailableReplicas(context: StoryContext, leader: ReplicaSummary): Story | undefined {
   const { health } = context;
-  const away = groupUnavailable(health, leader);
-  const words = describeUnavailable(health, away);
-  if (words === undefined) return undefined;
-  const absent = Object.values(away).reduce((sum: number, who: readonly ReplicaSummary[]) => sum + who.length, 0);
-  const many = capitalize(`${spellNumber(absent)} of ${formatReplicaCount(health.total)} are unavailable`);
+  const unavailable = groupUnavailable(health, leader);
+  const unavailableText = describeUnavailable(health, unavailable);
+  if (unavailableText === undefined) return undefined;
+  const unavailableCount = Object.values(unavailable).reduce(
+    (sum: number, group: readonly ReplicaSummary[]) => sum + group.length,
+    0,
+  );
+  const countHeadline = capitalize(
+    `${spellNumber(unavailableCount)} of ${formatReplicaCount(health.total)} are unavailable`,
+  );
   if (!canAcknowledgeWrites(health, leader)) {
     return {
       explains: "writeOutage",
       sentence: pickFittingHeadline(
-        `Writes have stopped: ${words}.`,
+        `Writes have stopped: ${unavailableText}.`,
         "Writes have stopped: too few replicas are available.",
       ),
       reason: explainMissingQuorum(health, leader),
-      ...suggestFix(health, (after) => after.leaders.some((one) => canAcknowledgeWrites(after, one))),
+      ...suggestFix(health, (healthAfter) =>
+        healthAfter.leaders.some((candidate) => canAcknowledgeWrites(healthAfter, candidate)),
+      ),
     };
   }
-  const [first] = away.cutOff;
-  const old = first === undefined ? undefined : narrateStaleAnswer(context, first);
-  if (old !== undefined) return old;
-  const chosen = narrateFailover(context, leader);
-  const isReached = context.facts.clients.length === 0 || isReachableByClient(health, leader);
+  const [first] = unavailable.cutOff;
+  const staleAnswerStory = first === undefined ? undefined : narrateStaleAnswer(context, first);
+  if (staleAnswerStory !== undefined) return staleAnswerStory;
+  const failoverStory = narrateFailover(context, leader);
+  const isLeaderReachable = context.facts.clients.length === 0 || isReachableByClient(health, leader);
   const effect = describeWrites(context, leader);
-  const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
-  const told: Story = chosen ?? {
-    explains: isReached ? "someFailures" : "writeOutage",
-    sentence: goesOn,
+  const headline = pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect);
+  const baseStory: Story = failoverStory ?? {
+    explains: isLeaderReachable ? "someFailures" : "writeOutage",
+    sentence: headline,
     reason: explainWriteAvailability(context, leader),
   };
-  const [dead] = away.dead;
+  const [deadReplica] = unavailable.dead;
   // The guided tour suggests restarting the crashed leader until the user has tried that.
   const isGuided =
-    chosen !== undefined && !hasExecuted(context.past, ({ kind }) => kind === "restart") && !context.facts.group;
-  if (dead === undefined || absent > away.dead.length || !canReplace(context))
-    return { ...told, ...suggestForUnavailable(context, away) };
-  const { replicaId: about } = dead;
+    failoverStory !== undefined && !hasExecuted(context.past, ({ kind }) => kind === "restart") && !context.facts.group;
+  if (deadReplica === undefined || unavailableCount > unavailable.dead.length || !canReplace(context))
+    return { ...baseStory, ...suggestForUnavailable(context, unavailable) };
+  const { replicaId: subjectId } = deadReplica;
   const isLast = health.alive.length === countRequiredAcks(health, leader) && health.alive.length > 1;
   if (isGuided) {
-    const note = isLast ? "One more failure would stop writes." : `${nameOf(about)} may never come back.`;
-    return { ...told, ...suggestForUnavailable(context, away), note, otherStep: createReplaceButton(about) };
+    const note = isLast ? "One more failure would stop writes." : `${nameOf(subjectId)} may never come back.`;
+    return {
+      ...baseStory,
+      ...suggestForUnavailable(context, unavailable),
+      note,
+      otherStep: createReplaceButton(subjectId),
+    };
   }
-  const lastWords = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
+  const lastFailureWarning = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
   return {
-    ...told,
-    ...(isLast && effect === WRITES_CONTINUE && chosen === undefined
-      ? { sentence: pickFittingHeadline(lastWords, goesOn) }
+    ...baseStory,
+    ...(isLast && effect === WRITES_CONTINUE && failoverStory === undefined
+      ? { sentence: pickFittingHeadline(lastFailureWarning, headline) }
       : {}),
-    more: createRestartButton(about),
-    about,
-    question: `What if ${nameOf(about)} never comes back?`,
-    step: createReplaceButton(about),
+    more: createRestartButton(subjectId),
+    about: subjectId,
+    question: `What if ${nameOf(subjectId)} never comes back?`,
+    step: createReplaceButton(subjectId),
   };
 }

@@ -26,9 +26,9 @@ const MAX_NAMED_REPLICAS = 3;
 
 /** The reason consists of as many of the sentences as fit, the most important first. */
 export function createCaption(sentence: string, ...reasons: readonly (string | false | undefined)[]): Story {
-  const [first = "", ...others] = reasons.flatMap((one) => (one ? capitalizeArticle(one) : []));
-  const reason = others.reduce(
-    (all, one) => (all.length + one.length < MAX_REASON_CHARS ? `${all} ${one}` : all),
+  const [first = "", ...otherReasons] = reasons.flatMap((candidate) => (candidate ? capitalizeArticle(candidate) : []));
+  const reason = otherReasons.reduce(
+    (text, nextReason) => (text.length + nextReason.length < MAX_REASON_CHARS ? `${text} ${nextReason}` : text),
     first,
   );
   return { sentence: capitalizeArticle(sentence), reason };
@@ -73,11 +73,11 @@ export function describeQuorum(context: CaptionContext, id: Address): string | u
   const { health } = context;
   const replica = findReplica(context, id);
   if (replica?.role !== "leader" && replica?.role !== "peer") return undefined;
-  const needed =
+  const requiredCount =
     replica.role === "leader"
       ? countRequiredAcks(health, replica)
       : tallyQuorum(findCurrentLeaderlessRules(health).writeQuorum(replica.replicaId, []), []).needed;
-  return `${shownName(id)} needs ${needed} of ${health.total} copies to acknowledge a write.`;
+  return `${shownName(id)} needs ${requiredCount} of ${health.total} copies to acknowledge a write.`;
 }
 
 export function describeHolders({ copies }: FollowedItem, { holders }: ItemWrite): string {
@@ -101,17 +101,17 @@ export function narrateRead(operation: ItemRead): Story {
   if (outcome === "skipped") return describeSkipped(client, "read");
   if (outcome !== "answered" || replicaId === undefined)
     return createCaption(`${client} got no answer to its read.`, "It has stopped waiting.");
-  const read = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, shownName(replicaId))}`;
+  const readText = `${client} read ${formatAnswer(versions)} ${describeReadSource(operation, shownName(replicaId))}`;
   const repair = repaired.length > 0 && `Read repair has updated ${nameReplicas(repaired)}.`;
   if (missed !== undefined)
     return createCaption(
-      `${read}, ${missed.isOwn ? "missing its own write" : "which is stale"}.`,
+      `${readText}, ${missed.isOwn ? "missing its own write" : "which is stale"}.`,
       `${nameVersion(missed.version)} was acknowledged before this read began, but the answer lacked it.`,
       repair,
     );
-  if (repair) return createCaption(repair, `${read}.`, "The read found an older version, and replaced it.");
+  if (repair) return createCaption(repair, `${readText}.`, "The read found an older version, and replaced it.");
   return createCaption(
-    `${read}.`,
+    `${readText}.`,
     "The answer is not stale.",
     "Only a write that was already acknowledged can make it stale.",
   );

@@ -28,27 +28,30 @@ export function describeRefusal(message: ItemMessage | undefined): string | unde
   return refusal && `${shownName(message.from)} ${refusal}.`;
 }
 
-const OBSTACLES: Readonly<Record<NonNullable<ItemMessage["obstacle"]>, (names: string, many: boolean) => string>> = {
-  cut: (names, many) => (many ? `The links to ${names} are cut.` : `The link to ${names} is cut.`),
-  down: (names, many) => `${names} ${many ? "are" : "is"} down.`,
-  dropped: (names) => `The network drops the message to ${names}.`,
-};
+const OBSTACLES: Readonly<Record<NonNullable<ItemMessage["obstacle"]>, (names: string, isPlural: boolean) => string>> =
+  {
+    cut: (names, isPlural) => (isPlural ? `The links to ${names} are cut.` : `The link to ${names} is cut.`),
+    down: (names, isPlural) => `${names} ${isPlural ? "are" : "is"} down.`,
+    dropped: (names) => `The network drops the message to ${names}.`,
+  };
 
 /** Why some of the messages will not arrive. */
-export function describeObstacles(sent: readonly ItemMessage[]): readonly string[] {
+export function describeObstacles(sentMessages: readonly ItemMessage[]): readonly string[] {
   return Object.entries(OBSTACLES).flatMap(([obstacle, describe]) => {
-    const blocked = sent.filter((message) => message.obstacle === obstacle);
-    return blocked.length === 0 ? [] : describe(nameReceivers(blocked), new Set(blocked.map(({ to }) => to)).size > 1);
+    const blockedMessages = sentMessages.filter((message) => message.obstacle === obstacle);
+    return blockedMessages.length === 0
+      ? []
+      : describe(nameReceivers(blockedMessages), new Set(blockedMessages.map(({ to }) => to)).size > 1);
   });
 }
 
 function narrateRequest(context: CaptionContext, { operation, received, sent }: ClientStep): Story {
   const client = shownName(operation.clientId);
-  const what = operation.kind === "read" ? "a read" : nameVersion(operation.version);
+  const noun = operation.kind === "read" ? "a read" : nameVersion(operation.version);
   const [request] = sent;
   const refusal = describeRefusal(received);
   if (request === undefined)
-    return createCaption(`${client} waits for a replica that takes ${what}.`, refusal, "The client keeps trying.");
+    return createCaption(`${client} waits for a replica that takes ${noun}.`, refusal, "The client keeps trying.");
   const target = shownName(request.to);
   const role = findReplica(context, request.to)?.role;
   const route =
@@ -57,7 +60,7 @@ function narrateRequest(context: CaptionContext, { operation, received, sent }: 
       : operation.kind === "write"
         ? `Only the leader takes writes${role === "leader" ? "" : `, and ${target} does not lead`}.`
         : "A read sees only the writes that have been applied.";
-  return createCaption(`${client} sends ${what} to ${target}.`, refusal, ...describeObstacles(sent), route);
+  return createCaption(`${client} sends ${noun} to ${target}.`, refusal, ...describeObstacles(sent), route);
 }
 
 export function narrateClientStep(context: CaptionContext, step: ClientStep): Story {
@@ -66,18 +69,22 @@ export function narrateClientStep(context: CaptionContext, step: ClientStep): St
   if (operation.kind === "read") return narrateRead(operation);
   const [client, value] = [shownName(operation.clientId), nameVersion(operation.version)];
   const write = findWrite(context.item, operation.version);
-  const holders =
+  const holdersText =
     write?.replacedBy === undefined
       ? write && describeHolders(context.item, write)
       : `${nameVersion(write.replacedBy)} has already replaced it.`;
   switch (operation.outcome) {
     case "acknowledged":
-      return createCaption(`${client} learns that ${value} is acknowledged.`, "For the client, it is done.", holders);
+      return createCaption(
+        `${client} learns that ${value} is acknowledged.`,
+        "For the client, it is done.",
+        holdersText,
+      );
     case "unknown":
       return createCaption(
         `${client} stops waiting for ${value}.`,
         "The client cannot know whether it took effect.",
-        holders,
+        holdersText,
       );
     case "failed":
       return createCaption(`${client} gives up on ${value}.`, describeRefusal(received), "No replica took the write.");

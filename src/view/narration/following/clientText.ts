@@ -25,8 +25,8 @@ function describeRead({ outcome, versions, missed }: ItemRead): ClientText {
   if (outcome !== "answered") return { action: "read", warning: outcome === "skipped" ? "not sent" : "unanswered" };
   const action = `read ${formatAnswer(versions)}`;
   if (missed === undefined) return { action };
-  const own = missed.version.payload === undefined ? "missed its delete" : "missed its write";
-  return { action, warning: missed.isOwn ? own : "stale" };
+  const missedText = missed.version.payload === undefined ? "missed its delete" : "missed its write";
+  return { action, warning: missed.isOwn ? missedText : "stale" };
 }
 
 /** The workload's operations never replace one of the user's. Undefined if the client has not used the item. */
@@ -34,7 +34,7 @@ export function describeClientOperation(
   operations: readonly FollowedOperation[],
   clientId: ClientId,
 ): ClientText | undefined {
-  const own = operations.filter((operation) => operation.clientId === clientId);
-  const last = own.findLast(({ isBackground }) => !isBackground) ?? own.at(-1);
+  const clientOperations = operations.filter((operation) => operation.clientId === clientId);
+  const last = clientOperations.findLast(({ isBackground }) => !isBackground) ?? clientOperations.at(-1);
   return last && (last.kind === "write" ? describeWrite(last) : describeRead(last));
 }

@@ -17,7 +17,8 @@ import { narrateConflict, narrateStatus } from "./statusCaptions.ts";
 
 /** The copies in flight whose sender has stopped since. */
 function listOrphanedCopies({ messages, copies }: FollowedItem): readonly ItemMessage[] {
-  const isStopped = (address: Address): boolean => copies.some((copy) => copy.replicaId === address && copy.isStopped);
+  const isStopped = (address: Address): boolean =>
+    copies.some((replica) => replica.replicaId === address && replica.isStopped);
   return messages.filter(
     ({ role, from, to, obstacle }) => role === "copy" && obstacle === undefined && isStopped(from) && !isStopped(to),
   );
@@ -50,9 +51,9 @@ export function selectItemStory(state: ViewState): Story | undefined {
   if (step?.kind === "replica") return narrateReplicaStep(context, step);
   if (step?.kind === "client")
     return (step.operation.outcome === "acknowledged" && narrateConflict(context)) || narrateClientStep(context, step);
-  const orphaned = narrateOrphanedCopies(item);
-  const status = orphaned ?? narrateStatus(context);
-  if (step === undefined || status === undefined || orphaned !== undefined) return status;
+  const orphanedStory = narrateOrphanedCopies(item);
+  const status = orphanedStory ?? narrateStatus(context);
+  if (step === undefined || status === undefined || orphanedStory !== undefined) return status;
   const { fact } = step.event;
   // One press may drop several messages, and the stage shows which.
   if (fact.kind === "commandDone" && fact.command.kind === "message") return status;
@@ -78,13 +79,16 @@ export function selectItemSuggestion(state: ViewState): StorySuggestion | undefi
   if (isAcknowledging && write?.holders.length === 1 && item.copies.length > 1)
     return { question: "What if it crashes now?", step: createKillButton(last.replicaId) };
   if (write === undefined || write.fate === "waiting") return undefined;
-  const isCut = state.cuts.length > 0;
-  if (isCut && item.conflict.length > 0) return { question: "Which one survives?", step: createHealButton() };
+  const hasDisconnectedLinks = state.cuts.length > 0;
+  if (hasDisconnectedLinks && item.conflict.length > 0)
+    return { question: "Which one survives?", step: createHealButton() };
   const isAtRisk = write.fate === "atRisk";
   if (!isAtRisk && !(hasNoNextStep(state) && (write.fate === "spreading" || write.fate === "unknown")))
     return undefined;
-  const stopped = state.replicas.filter((replica) => !isResponsive(replica));
-  const absent = stopped.find(({ replicaId }) => write.holders.includes(replicaId)) ?? stopped[0];
-  const step = absent === undefined ? isCut && createHealButton() : createRecoverButton(absent);
+  const stoppedReplicas = state.replicas.filter((replica) => !isResponsive(replica));
+  const absentReplica =
+    stoppedReplicas.find(({ replicaId }) => write.holders.includes(replicaId)) ?? stoppedReplicas[0];
+  const step =
+    absentReplica === undefined ? hasDisconnectedLinks && createHealButton() : createRecoverButton(absentReplica);
   return step ? { question: "What becomes of it?", step } : undefined;
 }

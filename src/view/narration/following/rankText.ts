@@ -5,23 +5,30 @@ import { formatNames } from "../../store/format.ts";
 
 /** Counts from 1; 0 if the answer lacks the item. */
 function findRank(answer: ReplicaAnswer | undefined, id: string): number {
-  return (answer?.neighbours.findIndex((one) => one.id === id) ?? -1) + 1;
+  return (answer?.neighbours.findIndex((neighbour) => neighbour.id === id) ?? -1) + 1;
 }
 
 /** "rank 9 on r1 and r2; rank 1 on r3". `longer` is the same search with more results, for an item that dropped out. */
-export function describeRanks(id: string, shown: SearchComparison, longer: SearchComparison | undefined): string {
+export function describeRanks(
+  id: string,
+  shownComparison: SearchComparison,
+  longer: SearchComparison | undefined,
+): string {
   const groups = new Map<string, readonly ReplicaId[]>();
-  for (const answer of shown.answers.filter(({ alive }) => alive)) {
-    const beyond = findRank(
+  for (const answer of shownComparison.answers.filter(({ alive }) => alive)) {
+    const extendedRank = findRank(
       longer?.answers.find(({ replicaId }) => replicaId === answer.replicaId),
       id,
     );
     // A longer search of an approximate index can find an item that the shown search missed.
-    const rank = findRank(answer, id) || (beyond > shown.k ? beyond : 0);
-    const place = rank > 0 ? `rank ${rank}` : `not in the top ${shown.k}`;
-    groups.set(place, [...(groups.get(place) ?? []), answer.replicaId]);
+    const rank = findRank(answer, id) || (extendedRank > shownComparison.k ? extendedRank : 0);
+    const rankText = rank > 0 ? `rank ${rank}` : `not in the top ${shownComparison.k}`;
+    groups.set(rankText, [...(groups.get(rankText) ?? []), answer.replicaId]);
   }
   return [...groups]
-    .map(([place, ids]) => `${place} on ${ids.length === shown.answers.length ? "every replica" : formatNames(ids)}`)
+    .map(
+      ([rankText, ids]) =>
+        `${rankText} on ${ids.length === shownComparison.answers.length ? "every replica" : formatNames(ids)}`,
+    )
     .join("; ");
 }

@@ -61,21 +61,21 @@ const narrateElection: Narrator = ({ context, name, becameLeader, replicaId }) =
   const write = listWrites(context.item).findLast(({ holders }) => holders.length > 0);
   const rule = "The followers must match the new leader's log.";
   if (write === undefined) return createCaption(`${name} becomes the leader.`, rule);
-  const has = write.holders.includes(replicaId) ? "with" : "without";
-  return createCaption(`${name} becomes the leader, ${has} ${nameVersion(write.version)}.`, rule);
+  const preposition = write.holders.includes(replicaId) ? "with" : "without";
+  return createCaption(`${name} becomes the leader, ${preposition} ${nameVersion(write.version)}.`, rule);
 };
 
 const narrateAcknowledgement: Narrator = (scene) => {
   const { name, received, sent, stored, applied, isLeaderless, listSent } = scene;
   const reply = listSent("acknowledged").at(-1);
   if (reply === undefined) return undefined;
-  const [value, copies] = [nameNewest(reply.versions), listSent("copy")];
+  const [value, replicationMessages] = [nameNewest(reply.versions), listSent("copy")];
   if (includesVersion(stored, reply.versions[0]))
     return createCaption(
       `${name} stores ${value} and acknowledges it at once.`,
       "It waits for no other replica.",
       ...describeObstacles(sent),
-      copies.length > 0 && "The copies are only now leaving.",
+      replicationMessages.length > 0 && "The copies are only now leaving.",
     );
   return createCaption(
     !isLeaderless && includesVersion(applied, reply.versions[0])
@@ -90,18 +90,21 @@ const narrateAcknowledgement: Narrator = (scene) => {
   );
 };
 
-const narrateFirstCopy: Narrator = ({ context, name, replicaId, isLeader, stored, received, listSent }) => {
-  const copies = listSent("copy");
-  if (stored.length === 0 || !(isLeader || copies.length > 0 || received?.role === "write")) return undefined;
-  const done = `${name} ${isLeader ? "logs" : "stores"} ${nameNewest(stored)}`;
+const narrateFirstStore: Narrator = ({ context, name, replicaId, isLeader, stored, received, listSent }) => {
+  const replicationMessages = listSent("copy");
+  if (stored.length === 0 || !(isLeader || replicationMessages.length > 0 || received?.role === "write"))
+    return undefined;
+  const actionText = `${name} ${isLeader ? "logs" : "stores"} ${nameNewest(stored)}`;
   return createCaption(
-    copies.length === 0 ? `${done}.` : `${done} and sends it to ${nameReceivers(copies)}.`,
+    replicationMessages.length === 0
+      ? `${actionText}.`
+      : `${actionText} and sends it to ${nameReceivers(replicationMessages)}.`,
     describeQuorum(context, replicaId),
-    ...describeObstacles(copies),
+    ...describeObstacles(replicationMessages),
   );
 };
 
-const narrateLeaderlessStore: Narrator = (scene) => {
+const narrateLeaderlessWrite: Narrator = (scene) => {
   const { context, name, isLeaderless, applied, before, after, received, listSent } = scene;
   if (!isLeaderless || applied.length === 0) return undefined;
   const value = nameNewest(applied);
@@ -110,10 +113,11 @@ const narrateLeaderlessStore: Narrator = (scene) => {
       `${name} now keeps ${formatAnswer(after.applied)}.`,
       "The writes did not know of each other, so they stay as siblings.",
     );
-  const [old] = before.applied;
+  const [previousVersion] = before.applied;
   const isConflict =
     leaderlessConfigOf(context.health.config).conflictRule === "lastWrite" &&
-    (includesVersion(context.item.conflict, old) || findWrite(context.item, old)?.wasConcurrent);
+    (includesVersion(context.item.conflict, previousVersion) ||
+      findWrite(context.item, previousVersion)?.wasConcurrent);
   const loser = isConflict && `Last write wins discards ${nameNewest(before.applied)}, whose timestamp is earlier.`;
   const repair = received && REPAIRS[received.role === "answer" ? "repair" : received.role];
   if (repair !== undefined)
@@ -208,8 +212,12 @@ const narrateReading: Narrator = ({ name, received, after, listSent }) => {
 const narrateSending: Narrator = ({ context, name, replicaId, received, sent, after, isLeaderless, listSent }) => {
   const [first] = sent;
   if (first === undefined) return undefined;
-  const same = listSent(first.role);
-  const [value, receivers, obstacles] = [nameNewest(first.versions), nameReceivers(same), describeObstacles(same)];
+  const sameRoleMessages = listSent(first.role);
+  const [value, receivers, obstacles] = [
+    nameNewest(first.versions),
+    nameReceivers(sameRoleMessages),
+    describeObstacles(sameRoleMessages),
+  ];
   switch (first.role) {
     case "copy":
       return createCaption(
@@ -276,7 +284,7 @@ function narrateArrival(scene: Scene): Story {
       `A message from ${from} reaches ${name}.`,
       `${name} is paused or busy, so any reply has to wait.`,
     );
-  const isAnswered = context.item.messages.some((one) => one.from === replicaId && isClient(one.to));
+  const isAnswered = context.item.messages.some((message) => message.from === replicaId && isClient(message.to));
   if (role === "stored") {
     const isAwaited = findWrite(context.item, versions[0])?.outcome === "pending" && !isAnswered;
     return createCaption(
@@ -290,9 +298,9 @@ function narrateArrival(scene: Scene): Story {
       "A coordinator compares the answers, and leaves out superseded versions.",
     );
   if (role === "read") return createCaption(`${name} receives ${from}'s read.`, "It may not answer yet.");
-  const isTaken = role === "antiEntropy" && !findReplica(context, replicaId)?.conditions.refusesWrites;
-  const isHeld = includesVersion([...after.applied, ...after.logged], versions[0]);
-  if (isLeaderless && !isHeld && (sent.length > 0 || isTaken))
+  const isAccepted = role === "antiEntropy" && !findReplica(context, replicaId)?.conditions.refusesWrites;
+  const hasVersion = includesVersion([...after.applied, ...after.logged], versions[0]);
+  if (isLeaderless && !hasVersion && (sent.length > 0 || isAccepted))
     return createCaption(
       `${name} keeps ${nameNewest(after.applied)} instead of ${value}.`,
       leaderlessConfigOf(context.health.config).conflictRule === "lastWrite"
@@ -307,8 +315,8 @@ const NARRATORS: readonly Narrator[] = [
   narrateRollback,
   narrateElection,
   narrateAcknowledgement,
-  narrateFirstCopy,
-  narrateLeaderlessStore,
+  narrateFirstStore,
+  narrateLeaderlessWrite,
   narrateLogChange,
   narrateHints,
   narrateRepair,
@@ -318,14 +326,16 @@ const NARRATORS: readonly Narrator[] = [
 
 export function narrateReplicaStep(context: CaptionContext, step: ReplicaStep): Story {
   const { before, after, sent, replicaId } = step;
-  const held = [...before.applied, ...before.logged];
+  const previousVersions = [...before.applied, ...before.logged];
   const scene: Scene = {
     ...step,
     context,
     name: shownName(replicaId),
     isLeaderless: findReplica(context, replicaId)?.role === "peer",
     applied: after.applied.filter((version) => !includesVersion(before.applied, version)),
-    stored: [...after.logged.toReversed(), ...after.applied].filter((version) => !includesVersion(held, version)),
+    stored: [...after.logged.toReversed(), ...after.applied].filter(
+      (version) => !includesVersion(previousVersions, version),
+    ),
     listSent: (role) => sent.filter((message) => message.role === role),
   };
   for (const narrate of NARRATORS) {

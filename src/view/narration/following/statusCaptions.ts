@@ -23,22 +23,26 @@ import {
 } from "./captionPhrases.ts";
 import { nameVersion } from "./versionText.ts";
 
-/** Why some of the replicas `wanted` get nothing from any of the `sources`. */
+/** Why some of the replicas `targetIds` get nothing from any of the `sources`. */
 function describeUnreachable(
   { replicas, health }: CaptionContext,
-  wanted: readonly ReplicaId[],
+  targetIds: readonly ReplicaId[],
   sources: readonly Address[],
 ): readonly string[] {
-  const findTrouble = ({ alive, conditions, replicaId }: ReplicaSummary): string | undefined => {
+  const describeReplicaProblem = ({ alive, conditions, replicaId }: ReplicaSummary): string | undefined => {
     if (!alive) return "down";
     if (conditions.paused) return "paused";
     if (sources.length > 0 && sources.every((source) => !isConnected(health.facts.cuts, source, replicaId)))
       return `cut off from ${nameReplicas(sources)}`;
     return conditions.refusesWrites ? "refusing writes" : undefined;
   };
-  const troubled = replicas.filter((one) => wanted.includes(one.replicaId) && findTrouble(one) !== undefined);
-  return [...new Set(troubled.map(findTrouble))].map((trouble) => {
-    const ids = troubled.filter((one) => findTrouble(one) === trouble).map(({ replicaId }) => replicaId);
+  const troubledReplicas = replicas.filter(
+    (replica) => targetIds.includes(replica.replicaId) && describeReplicaProblem(replica) !== undefined,
+  );
+  return [...new Set(troubledReplicas.map(describeReplicaProblem))].map((trouble) => {
+    const ids = troubledReplicas
+      .filter((replica) => describeReplicaProblem(replica) === trouble)
+      .map(({ replicaId }) => replicaId);
     return `${nameReplicas(ids)} ${isOrAre(ids)} ${trouble}.`;
   });
 }
@@ -47,37 +51,37 @@ function describeMissingLeader({ health }: CaptionContext): string | false {
   return hasLeader(health.config) && health.leaders.length === 0 && "There is no leader.";
 }
 
-function listLacking({ item }: CaptionContext, holders: readonly ReplicaId[]): readonly ReplicaId[] {
+function listReplicasWithoutWrite({ item }: CaptionContext, holders: readonly ReplicaId[]): readonly ReplicaId[] {
   return item.copies.map(({ replicaId }) => replicaId).filter((id) => !holders.includes(id));
 }
 
 function narrateWaiting(context: CaptionContext, operation: FollowedOperation): Story {
   const { clientId, replicaId } = operation;
-  const asked = replicaId === undefined ? [] : [replicaId];
+  const targetIds = replicaId === undefined ? [] : [replicaId];
   const client = shownName(clientId);
-  const blocked = [...describeUnreachable(context, asked, [clientId]), describeMissingLeader(context)];
+  const obstacleTexts = [...describeUnreachable(context, targetIds, [clientId]), describeMissingLeader(context)];
   if (operation.kind === "read")
     return createCaption(
       `${client} waits for the answer to its read.`,
-      ...blocked,
-      asked.length > 0 ? `It has asked ${nameReplicas(asked)}.` : "It is looking for the leader.",
+      ...obstacleTexts,
+      targetIds.length > 0 ? `It has asked ${nameReplicas(targetIds)}.` : "It is looking for the leader.",
     );
-  const isTaken = replicaId !== undefined && operation.holders.includes(replicaId) && !blocked.some(Boolean);
+  const isAccepted = replicaId !== undefined && operation.holders.includes(replicaId) && !obstacleTexts.some(Boolean);
   return createCaption(
     `${client} waits for ${nameVersion(operation.version)} to be acknowledged.`,
-    ...(isTaken
+    ...(isAccepted
       ? [
           describeQuorum(context, replicaId),
-          ...describeUnreachable(context, listLacking(context, operation.holders), asked),
+          ...describeUnreachable(context, listReplicasWithoutWrite(context, operation.holders), targetIds),
         ]
-      : blocked),
+      : obstacleTexts),
     describeHolders(context.item, operation),
   );
 }
 
-function describeRepair({ item, health }: CaptionContext, lacking: readonly ReplicaId[]): string {
+function describeRepair({ item, health }: CaptionContext, lackingIds: readonly ReplicaId[]): string {
   const { antiEntropy, readRepair, hintedHandoff } = leaderlessConfigOf(health.config);
-  if (item.copies.some(({ hints }) => hints.some(({ to }) => lacking.includes(to))))
+  if (item.copies.some(({ hints }) => hints.some(({ to }) => lackingIds.includes(to))))
     return hintedHandoff ? "A hint waits for delivery." : "An earlier hint will still be delivered.";
   if (antiEntropy) return "Anti-entropy can repair that.";
   if (readRepair !== "off") return "A read can repair that.";
@@ -88,37 +92,45 @@ function describeRepair({ item, health }: CaptionContext, lacking: readonly Repl
 function describeDelay(context: CaptionContext, { holders, version }: ItemWrite): readonly (string | false)[] {
   const { item, health, replicas } = context;
   const sources = replicas.filter(
-    (one) => holders.includes(one.replicaId) && isResponsive(one) && (one.role === "leader" || one.role === "peer"),
+    (replica) =>
+      holders.includes(replica.replicaId) &&
+      isResponsive(replica) &&
+      (replica.role === "leader" || replica.role === "peer"),
   );
   const ids = sources.map(({ replicaId }) => replicaId);
-  const behind = item.copies
+  const laggingIds = item.copies
     .filter(({ replicaId, logged }) => !holders.includes(replicaId) || includesVersion(logged, version))
     .map(({ replicaId }) => replicaId);
   const isMoving = item.messages.some(
     ({ to, obstacle, versions }) =>
-      obstacle === undefined && behind.some((id) => id === to) && includesVersion(versions, version),
+      obstacle === undefined && laggingIds.some((id) => id === to) && includesVersion(versions, version),
   );
   // A replica that lacks the write may have applied it before it lost its disk.
-  const missing = behind.every((id) => holders.includes(id))
-    ? `${nameReplicas(behind)} ${hasOrHave(behind)} not applied it.`
-    : `It is missing on ${nameReplicas(behind)}.`;
+  const missingText = laggingIds.every((id) => holders.includes(id))
+    ? `${nameReplicas(laggingIds)} ${hasOrHave(laggingIds)} not applied it.`
+    : `It is missing on ${nameReplicas(laggingIds)}.`;
   return [
-    ...describeUnreachable(context, sources.length > 0 ? behind : holders, ids),
+    ...describeUnreachable(context, sources.length > 0 ? laggingIds : holders, ids),
     describeMissingLeader(context),
-    behind.length > 0 && missing,
-    !hasLeader(health.config) && holders.length > 0 && !isMoving && describeRepair(context, behind),
+    laggingIds.length > 0 && missingText,
+    !hasLeader(health.config) && holders.length > 0 && !isMoving && describeRepair(context, laggingIds),
   ];
 }
 
-function narrateReplacement({ health }: CaptionContext, write: ItemWrite, by: string, isByOthers: boolean): Story {
+function narrateReplacement(
+  { health }: CaptionContext,
+  write: ItemWrite,
+  replacementName: string,
+  isByOtherClient: boolean,
+): Story {
   const isLastWrite = leaderlessConfigOf(health.config).conflictRule === "lastWrite";
   return createCaption(
-    `${nameVersion(write.version)} was replaced by ${by}.`,
+    `${nameVersion(write.version)} was replaced by ${replacementName}.`,
     write.wasConcurrent
       ? `The writes conflicted, and ${isLastWrite ? "last write wins kept the later timestamp" : "the conflict rule chose"}.`
       : "A later write supersedes an earlier one.",
     write.wasConcurrent && `${shownName(write.clientId)} is never told.`,
-    isByOthers && "That write came from the other traffic.",
+    isByOtherClient && "That write came from the other traffic.",
   );
 }
 
@@ -181,7 +193,7 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
       );
     case "everywhere": {
       const loser = listWrites(item).findLast(
-        (one) => one.wasConcurrent && includesVersion([write.version], one.replacedBy),
+        (candidate) => candidate.wasConcurrent && includesVersion([write.version], candidate.replacedBy),
       );
       if (loser !== undefined) return narrateReplacement(context, loser, `${value} on every replica`, false);
       return createCaption(
@@ -197,10 +209,10 @@ function narrateWrite(context: CaptionContext, write: ItemWrite): Story {
 export function narrateConflict({ item }: CaptionContext): Story | undefined {
   const { conflict, copies } = item;
   if (conflict.length === 0) return undefined;
-  const arePrices = conflict.every(({ payload, repeatsPrice }) => payload?.kind === "product" && !repeatsPrice);
+  const doPricesDiffer = conflict.every(({ payload, repeatsPrice }) => payload?.kind === "product" && !repeatsPrice);
   const areAcknowledged = conflict.every((version) => findWrite(item, version)?.outcome === "acknowledged");
   return createCaption(
-    arePrices
+    doPricesDiffer
       ? `The product now has ${spellNumber(conflict.length)} prices.`
       : `There are now ${spellNumber(conflict.length)} conflicting versions.`,
     conflict.length === 2
@@ -211,7 +223,7 @@ export function narrateConflict({ item }: CaptionContext): Story | undefined {
   );
 }
 
-function narrateUntouched({ item: { copies } }: CaptionContext): Story | undefined {
+function narrateUnchangedItem({ item: { copies } }: CaptionContext): Story | undefined {
   const version = copies[0]?.applied[0];
   return version?.payload !== undefined && copies.every(({ applied }) => includesVersion(applied, version))
     ? createCaption(`Every replica has ${nameVersion(version)}.`, "Send a write, and follow it step by step.")
@@ -221,13 +233,13 @@ function narrateUntouched({ item: { copies } }: CaptionContext): Story | undefin
 /** Undefined if the cluster's own story matters more, because a fault came after the last operation had ended. */
 export function narrateStatus(context: CaptionContext): Story | undefined {
   const { operations, hasLaterFault } = context.item;
-  const own = operations.filter(({ isBackground }) => !isBackground);
-  const open = own.findLast(({ outcome }) => outcome === "pending");
-  if (open !== undefined) return narrateWaiting(context, open);
+  const userOperations = operations.filter(({ isBackground }) => !isBackground);
+  const pendingOperation = userOperations.findLast(({ outcome }) => outcome === "pending");
+  if (pendingOperation !== undefined) return narrateWaiting(context, pendingOperation);
   if (hasLaterFault) return undefined;
-  const last = own.at(-1);
-  if (last === undefined) return narrateUntouched(context);
-  const write = own.findLast((operation) => operation.kind === "write");
+  const last = userOperations.at(-1);
+  if (last === undefined) return narrateUnchangedItem(context);
+  const write = userOperations.findLast((operation) => operation.kind === "write");
   if (last.kind === "read" && !last.isOutdated) return narrateRead(last);
   return narrateConflict(context) ?? (write && narrateWrite(context, write));
 }

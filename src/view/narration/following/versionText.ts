@@ -17,9 +17,9 @@ export function nameVersion(version: ItemVersion): string {
 
 /** What a read returned: "€149", "€149 and €99", "3 siblings" or "nothing". */
 export function formatAnswer(versions: readonly ItemVersion[]): string {
-  const found = versions.filter(({ payload }) => payload !== undefined);
-  if (found.length > 2) return `${found.length} siblings`;
-  return found.map(formatVersion).join(" and ") || "nothing";
+  const existingVersions = versions.filter(({ payload }) => payload !== undefined);
+  if (existingVersions.length > 2) return `${existingVersions.length} siblings`;
+  return existingVersions.map(formatVersion).join(" and ") || "nothing";
 }
 
 const MESSAGE_LABELS: Readonly<Record<Exclude<MessageRole, "answer">, (value: string) => string>> = {

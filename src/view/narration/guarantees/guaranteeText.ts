@@ -63,24 +63,24 @@ function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state
   };
 }
 
-function brokenVerdict(broken: Verdict, losses: Losses): GuaranteeSummary {
+function brokenVerdict(brokenGuarantee: Verdict, losses: Losses): GuaranteeSummary {
   // A violation is red, so it avoids the words "at risk", which are always amber.
-  if (broken.name === "AcknowledgedWritesKept")
+  if (brokenGuarantee.name === "AcknowledgedWritesKept")
     return losses.fate === "lost"
       ? summarizeLosses(losses, "broken", "")
       : { ...summarizeLosses({ ...losses, fate: "will be lost" }, "broken", ""), short: "Violation" };
-  const sentence = VIOLATION_TEXT[broken.name];
+  const sentence = VIOLATION_TEXT[brokenGuarantee.name];
   return { state: "broken", note: "", sentence, short: "Violation" };
 }
 
 /** Matches reasons that name a setting, which follow the word "by"; all others follow "because". */
-const SETTING = /^(a?synchronous |the read policy |the earlier (mode|settings)|W=)/;
+const SETTING_REASON_PATTERN = /^(a?synchronous |the read policy |the earlier (mode|settings)|W=)/;
 
 /** Formats the reason why a guarantee does not apply, replacing rule ids with their display names. */
-export function formatExemptionReason(because: string): string {
-  return because.replace(/(?<=(?:^|, and )the rule )\w+/g, (name) => {
-    const words = Object.entries(RAFT_RULE_LABELS).find(([rule]) => rule === name)?.[1];
-    return words === undefined ? name : `“${words}”`;
+export function formatExemptionReason(exemptionReason: string): string {
+  return exemptionReason.replace(/(?<=(?:^|, and )the rule )\w+/g, (name) => {
+    const ruleLabel = Object.entries(RAFT_RULE_LABELS).find(([rule]) => rule === name)?.[1];
+    return ruleLabel === undefined ? name : `“${ruleLabel}”`;
   });
 }
 
@@ -101,23 +101,25 @@ const SHORT_REASONS: readonly (readonly [RegExp, string])[] = [
 
 /** Turns the reason why a guarantee does not apply into the verdict's note. */
 function explainNotGuaranteed(reason: string): string {
-  const because = formatExemptionReason(reason);
-  const short = SHORT_REASONS.find(([long]) => long.test(because));
-  if (short !== undefined) return `not guaranteed ${because.replace(...short)}`;
-  const rule = /^the rule (“.+”)/.exec(because)?.[1];
+  const exemptionReason = formatExemptionReason(reason);
+  const shortReason = SHORT_REASONS.find(([pattern]) => pattern.test(exemptionReason));
+  if (shortReason !== undefined) return `not guaranteed ${exemptionReason.replace(...shortReason)}`;
+  const rule = /^the rule (“.+”)/.exec(exemptionReason)?.[1];
   if (rule !== undefined) return `not guaranteed without ${rule}`;
-  return SETTING.test(because) ? `not guaranteed by ${because}` : `not guaranteed because ${because}`;
+  return SETTING_REASON_PATTERN.test(exemptionReason)
+    ? `not guaranteed by ${exemptionReason}`
+    : `not guaranteed because ${exemptionReason}`;
 }
 
-/** Names the first allowed anomaly with its count, and says how many `others` there are. */
-function summarizeAnomalies({ name, count: times, withdrawnBy }: Verdict, others: number): GuaranteeSummary {
-  const often = times > 1 ? `, ${formatCount(times)} times` : "";
-  const more = others === 0 ? "" : `, and ${others} more`;
+/** Names the first allowed anomaly with its count, and says how many `otherCount` there are. */
+function summarizeAnomalies({ name, count, withdrawnBy }: Verdict, otherCount: number): GuaranteeSummary {
+  const countSuffix = count > 1 ? `, ${formatCount(count)} times` : "";
+  const othersSuffix = otherCount === 0 ? "" : `, and ${otherCount} more`;
   return {
     state: "counted",
     note: explainNotGuaranteed(withdrawnBy || "the earlier settings"),
-    sentence: `${VIOLATION_TEXT[name]}${often}${more}`,
-    short: plural(others + 1, "anomaly", "anomalies"),
+    sentence: `${VIOLATION_TEXT[name]}${countSuffix}${othersSuffix}`,
+    short: plural(otherCount + 1, "anomaly", "anomalies"),
   };
 }
 
@@ -126,19 +128,19 @@ export function summarizeGuarantees(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
   { lost, atRisk }: Omit<LossFigures, "omittedLate"> = { lost: countLostWrites(facts).total, atRisk: 0 },
 ): GuaranteeSummary {
-  const broken = facts.verdicts.find((verdict) => verdict.brokenPromise);
+  const brokenGuarantee = facts.verdicts.find((verdict) => verdict.brokenPromise);
   const losses: Losses = lost === 0 && atRisk > 0 ? { total: atRisk, fate: "at risk" } : { total: lost, fate: "lost" };
-  if (broken !== undefined) return brokenVerdict(broken, losses);
-  const kept = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
-  const note = explainNotGuaranteed(kept?.withdrawnBy || "the earlier mode");
+  if (brokenGuarantee !== undefined) return brokenVerdict(brokenGuarantee, losses);
+  const durabilityVerdict = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
+  const note = explainNotGuaranteed(durabilityVerdict?.withdrawnBy || "the earlier mode");
   if (countLostWrites(facts).total > 0)
     return summarizeLosses(losses, losses.fate === "lost" ? "named" : "atRisk", note);
-  const discarded = facts.counters?.writesDiscarded;
-  if (discarded !== undefined) {
-    const sentence = `${plural(discarded, "write")} discarded by a restore`;
-    return { state: "counted", note: "", sentence, short: `${formatCount(discarded)} discarded` };
+  const discardedCount = facts.counters?.writesDiscarded;
+  if (discardedCount !== undefined) {
+    const sentence = `${plural(discardedCount, "write")} discarded by a restore`;
+    return { state: "counted", note: "", sentence, short: `${formatCount(discardedCount)} discarded` };
   }
-  const [first, ...others] = facts.verdicts.filter((verdict) => verdict.count > 0);
-  if (first !== undefined) return summarizeAnomalies(first, others.length);
+  const [first, ...otherVerdicts] = facts.verdicts.filter((verdict) => verdict.count > 0);
+  if (first !== undefined) return summarizeAnomalies(first, otherVerdicts.length);
   return { state: "intact", note: "", sentence: "No acknowledged write lost", short: "Nothing lost" };
 }

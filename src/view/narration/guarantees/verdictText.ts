@@ -19,29 +19,31 @@ export interface RunVerdict {
   readonly description: string;
 }
 
-function createVerdict(state: RunVerdict["state"], label: string, short: string): RunVerdict {
-  return { state, label, short, description: label };
+function createVerdict(state: RunVerdict["state"], label: string, shortText: string): RunVerdict {
+  return { state, label, short: shortText, description: label };
 }
 
 function judgeRequests(failed: FailedRequests, { stale, wrong }: WrongResultCounts): RunVerdict | undefined {
   const total = failed.writes + failed.reads + failed.searches;
-  const [flawed, flaw] = wrong > 0 ? [wrong, "wrong"] : [stale, "stale"];
-  if (total + flawed === 0) return undefined;
-  const results = plural(flawed, `${flaw} result`);
-  if (total === 0) return createVerdict("failed", `${results}, nothing lost`, `${formatCount(flawed)} ${flaw}`);
+  const [flawedCount, flawLabel] = wrong > 0 ? [wrong, "wrong"] : [stale, "stale"];
+  if (total + flawedCount === 0) return undefined;
+  const results = plural(flawedCount, `${flawLabel} result`);
+  if (total === 0)
+    return createVerdict("failed", `${results}, nothing lost`, `${formatCount(flawedCount)} ${flawLabel}`);
   const failures = listFailures(failed);
   const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
-  const rest = flawed > 0 ? results : `${total === failed.writes ? "none" : "nothing"} lost`;
-  return createVerdict("failed", `${subject} failed, ${rest}`, `${formatCount(total)} failed`);
+  const suffix = flawedCount > 0 ? results : `${total === failed.writes ? "none" : "nothing"} lost`;
+  return createVerdict("failed", `${subject} failed, ${suffix}`, `${formatCount(total)} failed`);
 }
 
 function judgePreview(view: ViewState): RunVerdict | undefined {
-  const probed = selectShownWrongAnswer(view);
-  if (probed !== undefined) return createVerdict("failed", `wrong results on ${probed.member}`, "wrong results");
+  const wrongAnswer = selectShownWrongAnswer(view);
+  if (wrongAnswer !== undefined)
+    return createVerdict("failed", `wrong results on ${wrongAnswer.member}`, "wrong results");
   const stale = selectStaleReplicas(view);
   if (stale.length === 0) return undefined;
-  const where = stale.length === 1 ? formatList(stale) : plural(stale.length, "replica");
-  return createVerdict("failed", `stale data on ${where}`, "stale data");
+  const replicasText = stale.length === 1 ? formatList(stale) : plural(stale.length, "replica");
+  return createVerdict("failed", `stale data on ${replicasText}`, "stale data");
 }
 
 /** Violations come first, then writes that are lost or at risk, a conflict, restores, failed requests and anomalies. */
@@ -51,25 +53,25 @@ function judgeRun(view: ViewState): RunVerdict {
   const verdict = { state, label: sentence, short, description: note === "" ? sentence : `${note}: ${sentence}` };
   if (state === "broken") return verdict;
   const failed = countDrillFailures(view) ?? countFailedRequests(view);
-  const andFailed = failed.writes > 0 ? `, ${formatCount(failed.writes)} failed` : "";
+  const failedSuffix = failed.writes > 0 ? `, ${formatCount(failed.writes)} failed` : "";
   if (state === "named") {
-    const rest = losses.atRisk > 0 ? `, ${formatCount(losses.atRisk)} at risk` : andFailed;
-    return { ...verdict, label: `${plural(losses.lost, "write")} lost${rest}` };
+    const suffix = losses.atRisk > 0 ? `, ${formatCount(losses.atRisk)} at risk` : failedSuffix;
+    return { ...verdict, label: `${plural(losses.lost, "write")} lost${suffix}` };
   }
-  const atRisk = `${plural(losses.atRisk, "write")} at risk${andFailed}`;
-  if (state === "atRisk") return { ...verdict, label: atRisk };
+  const atRiskText = `${plural(losses.atRisk, "write")} at risk${failedSuffix}`;
+  if (state === "atRisk") return { ...verdict, label: atRiskText };
   if (view.stranded !== undefined || view.shownStory?.warnsOfLoss)
-    return createVerdict("atRisk", atRisk, `${formatCount(losses.atRisk)} at risk`);
+    return createVerdict("atRisk", atRiskText, `${formatCount(losses.atRisk)} at risk`);
   // Frames report only the followed item's conflict, so the verdict gives no count.
   if (view.followed !== undefined && view.followed.conflict.length > 0)
-    return createVerdict("conflict", `conflicting writes${andFailed}`, "conflict");
-  const { writesRecovered: recovered, writesDiscarded } = view.counters ?? {};
+    return createVerdict("conflict", `conflicting writes${failedSuffix}`, "conflict");
+  const { writesRecovered: recoveredCount, writesDiscarded } = view.counters ?? {};
   if (writesDiscarded !== undefined) return verdict;
-  if (recovered !== undefined)
+  if (recoveredCount !== undefined)
     return createVerdict(
       "counted",
-      `${plural(recovered, "lost write")} recovered`,
-      `${formatCount(recovered)} recovered`,
+      `${plural(recoveredCount, "lost write")} recovered`,
+      `${formatCount(recoveredCount)} recovered`,
     );
   const results = countWrongResults(view);
   const warning = judgeRequests(failed, results) ?? judgePreview(view);
@@ -88,7 +90,7 @@ export function selectVerdict(view: ViewState): RunVerdict {
   const verdict = judgeRun(view);
   const shards = view.allShards?.worst ?? [];
   if (shards.length === 0 || verdict.state === "failed" || verdict.state === "conflict") return verdict;
-  const where =
+  const shardsText =
     shards.length > 2 ? `${shards.length} shards` : `${shards.length === 1 ? "shard" : "shards"} ${formatList(shards)}`;
-  return { ...verdict, description: `${verdict.description}, in ${where}` };
+  return { ...verdict, description: `${verdict.description}, in ${shardsText}` };
 }

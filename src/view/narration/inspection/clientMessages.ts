@@ -37,13 +37,13 @@ const READ_RULES: Readonly<Record<ReadPolicy, (cluster: ClusterConfig) => string
   quorum: () => "The replica asks the others, and needs answers from a read quorum (R).",
 };
 
-function showLeader(context: MessageContext): readonly Field[] {
+function leaderFields(context: MessageContext): readonly Field[] {
   const status = context.replica?.status;
   if (status === undefined || !hasLeader(context.cluster)) return [];
   return [showRole(context), ["leader", undefined, formatMembers(status.leaderId)]];
 }
 
-function showSubject({ carried, k }: MessageContext): Field {
+function subjectField({ carried, k }: MessageContext): Field {
   return k === undefined ? ["item", carried?.records.map(formatRecord).join()] : ["nearest items", k];
 }
 
@@ -61,8 +61,8 @@ export const CLIENT_MESSAGES: MessageKinds<
     fields: ({ requestId, operation, id }, context) => [
       ["request", partsOfRequest(requestId).count],
       ["operation", `${operation} ${id}`],
-      showSubject(context),
-      ...showLeader(context),
+      subjectField(context),
+      ...leaderFields(context),
     ],
     rule: (_, { cluster }) => [
       hasLeader(cluster)
@@ -77,11 +77,11 @@ export const CLIENT_MESSAGES: MessageKinds<
     label: ({ question }) => (question === "get" ? "read" : "search"),
     fields: ({ requestId, policy }, context) => [
       ["request", partsOfRequest(requestId).count],
-      showSubject(context),
+      subjectField(context),
       ["read policy", hasLeader(context.cluster) ? policy : undefined],
       ...(hasLeader(context.cluster) && (policy === "session" || policy === "monotonic")
         ? [compareApplied(context)]
-        : showLeader(context)),
+        : leaderFields(context)),
     ],
     rule: ({ policy, question }, { cluster }) => [
       hasLeader(cluster)
@@ -109,7 +109,7 @@ export const CLIENT_MESSAGES: MessageKinds<
   leaderQuestion: {
     name: () => "Leader probe",
     label: () => "who leads?",
-    fields: ({ tried }, context) => [["already tried", formatMembers(tried)], ...showLeader(context)],
+    fields: ({ tried }, context) => [["already tried", formatMembers(tried)], ...leaderFields(context)],
     rule: () => [
       "A replica holds the question until it takes writes itself, or knows a leader other than the one that the client tried.",
     ],
@@ -131,7 +131,7 @@ export const CLIENT_MESSAGES: MessageKinds<
     label: () => "what do you have?",
     fields: ({ readId }, context) => [
       ["read", readId],
-      showSubject(context),
+      subjectField(context),
       ["log ends at", undefined, formatPosition(context.replica?.logEnd)],
     ],
     rule: () => ["A replica answers from its own data, and says where its log ends."],
@@ -154,7 +154,7 @@ export const CLIENT_MESSAGES: MessageKinds<
   readWait: {
     name: () => "Read wait",
     label: () => "apply, then answer",
-    fields: ({ readId }, context) => [["read", readId], showSubject(context), compareApplied(context)],
+    fields: ({ readId }, context) => [["read", readId], subjectField(context), compareApplied(context)],
     rule: () => ["A replica answers only once it has applied its log up to the entry in the message."],
   },
   readWaitReply: {

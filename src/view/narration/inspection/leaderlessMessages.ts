@@ -20,11 +20,11 @@ const READ_REPAIRS: Readonly<Record<ReadRepair, string>> = {
 function compareFirstItem({ carried, replica }: MessageContext): readonly Field[] {
   const first = carried?.records[0];
   if (first === undefined) return [];
-  const own = replica?.ownVersion;
-  const held = own?.payload ? formatRecord(own) : own ? "deleted" : "absent";
+  const ownRecord = replica?.ownVersion;
+  const ownValueText = ownRecord?.payload ? formatRecord(ownRecord) : ownRecord ? "deleted" : "absent";
   return [
-    [carried?.total === 1 ? "item" : "first item", formatRecord(first), held],
-    ["version", formatPosition(first.version), formatPosition(own?.version)],
+    [carried?.total === 1 ? "item" : "first item", formatRecord(first), ownValueText],
+    ["version", formatPosition(first.version), formatPosition(ownRecord?.version)],
   ];
 }
 

@@ -30,8 +30,8 @@ export function sortByInterest({
 
 /** Beside the labels of a followed item, only an election gets any. */
 export function chooseLabelled(sorted: readonly MessageFrame[], isFollowing: boolean): readonly MessageFrame[] {
-  return sorted.slice(0, MAX_LABELS).filter((flight, place) => {
-    const rank = rankMessage(flight);
-    return isFollowing ? rank === 0 : rank < NOTABLE_SHAPES.length || place < MAX_ROUTINE_LABELS;
+  return sorted.slice(0, MAX_LABELS).filter((message, index) => {
+    const rank = rankMessage(message);
+    return isFollowing ? rank === 0 : rank < NOTABLE_SHAPES.length || index < MAX_ROUTINE_LABELS;
   });
 }

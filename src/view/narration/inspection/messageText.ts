@@ -22,7 +22,7 @@ export const MESSAGE_KINDS: MessageKinds<Message["kind"]> = {
 };
 
 /** Anything shorter would be shown as "0.0 ms". */
-const MIN_TOLD_DURATION = micros(50);
+const MIN_SHOWN_DURATION = micros(50);
 
 export interface MessageText {
   readonly title: string;
@@ -40,16 +40,16 @@ export function labelMessage(summary: MessageSummary): string {
   return labelKind(summary.kind, summary);
 }
 
-function describeFate({ sentAt }: MessageIdentity, { fate, at }: Inspection): string {
+function describeDelivery({ sentAt }: MessageIdentity, { fate, at }: Inspection): string {
   if (fate === undefined || fate.kind === "absent") return "It was not sent in this version of the run.";
   if (fate.kind === "unsent") return "It has not been sent yet.";
   if (fate.kind === "arrived") return `It arrived at ${formatInstant(fate.at)}.`;
   if (fate.kind === "lost") return `It was lost at ${formatInstant(fate.at)}.`;
   const age = between(sentAt, at);
-  const sent = age < MIN_TOLD_DURATION ? "Just sent." : `Sent ${formatDuration(age)} ago.`;
-  if (fate.kind === "doomed") return `${sent} It will be lost on the way.`;
-  const left = between(at, fate.at);
-  return `${sent} ${left < MIN_TOLD_DURATION ? "It is about to arrive" : `It arrives in ${formatDuration(left)}`}.`;
+  const sentText = age < MIN_SHOWN_DURATION ? "Just sent." : `Sent ${formatDuration(age)} ago.`;
+  if (fate.kind === "doomed") return `${sentText} It will be lost on the way.`;
+  const remainingTime = between(at, fate.at);
+  return `${sentText} ${remainingTime < MIN_SHOWN_DURATION ? "It is about to arrive" : `It arrives in ${formatDuration(remainingTime)}`}.`;
 }
 
 /** A fault of the receiver comes before every rule. */
@@ -67,9 +67,11 @@ function describeKind<Kind extends Message["kind"]>(
 ): Omit<MessageText, "status"> {
   const { name, fields, rule, carries } = MESSAGE_KINDS[kind];
   const { address, process, carried } = context;
-  const rows = fields(summary, context).filter(([, sent, own]) => sent !== undefined || own !== undefined);
+  const rows = fields(summary, context).filter(
+    ([, sentValue, ownValue]) => sentValue !== undefined || ownValue !== undefined,
+  );
   const receiver = `${shownName(address)} ${process === "down" ? "on disk" : "now"}`;
-  const columns = ["Field", "Message", ...(rows.some(([, , own]) => own !== undefined) ? [receiver] : [])];
+  const columns = ["Field", "Message", ...(rows.some(([, , ownValue]) => ownValue !== undefined) ? [receiver] : [])];
   return {
     title: name(summary),
     fields: { title: "Fields", columns, rows },
@@ -85,6 +87,6 @@ export function describeMessage(identity: MessageIdentity, inspection: Inspectio
   return {
     ...text,
     title: `${text?.title ?? "A message"}, from ${formatAddress(from)} to ${formatAddress(to)}`,
-    status: describeFate(identity, inspection),
+    status: describeDelivery(identity, inspection),
   };
 }

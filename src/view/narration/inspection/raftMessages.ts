@@ -57,15 +57,17 @@ export const RAFT_MESSAGES: MessageKinds<
       ],
     ],
     rule: ({ preVote, handedOver }, { cluster: { rules, electionTimeout } }) => {
-      const often = rules.keepVoteForTerm ? "votes once in each term" : "may vote twice in a term (that rule is off)";
-      const whom = rules.logUpToDateCheck
+      const voteLimitText = rules.keepVoteForTerm
+        ? "votes once in each term"
+        : "may vote twice in a term (that rule is off)";
+      const logCheckText = rules.logUpToDateCheck
         ? "and only for a log at least as up to date as its own (last term first, then index)"
         : "whatever the candidate’s log (that check is off)";
-      const hears = `if it leads or has heard a leader in the last ${formatDuration(electionTimeout.min)}`;
+      const leaderCheckText = `if it leads or has heard a leader in the last ${formatDuration(electionTimeout.min)}`;
       return [
-        `A replica ${often}, ${whom}. It refuses older terms.`,
-        preVote && `A pre-vote only asks, and changes no term. A replica also refuses it ${hears}.`,
-        !preVote && !handedOver && rules.checkQuorum && `It ignores the request ${hears}.`,
+        `A replica ${voteLimitText}, ${logCheckText}. It refuses older terms.`,
+        preVote && `A pre-vote only asks, and changes no term. A replica also refuses it ${leaderCheckText}.`,
+        !preVote && !handedOver && rules.checkQuorum && `It ignores the request ${leaderCheckText}.`,
       ];
     },
   },
@@ -109,7 +111,7 @@ export const RAFT_MESSAGES: MessageKinds<
       ["prevLogTerm", prevLogTerm, findOwnTerm(prevLogIndex, context)],
       ...entries
         .slice(0, 1)
-        .map(([sent, index]): Field => [`term of entry ${index}`, sent, findOwnTerm(index, context)]),
+        .map(([sentTerm, index]): Field => [`term of entry ${index}`, sentTerm, findOwnTerm(index, context)]),
       ["leaderCommit", leaderCommit, context.replica?.status?.commitIndex],
       ["entries", entries.length === 0 ? "none" : undefined],
     ],

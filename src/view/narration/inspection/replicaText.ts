@@ -16,12 +16,12 @@ import {
   VERSION_COLUMNS,
 } from "./recordText.ts";
 
-type Fact = readonly [name: string, value: Cell];
+type NamedValue = readonly [name: string, value: Cell];
 
 export interface ReplicaText {
   readonly title: string;
   readonly status: string;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly NamedValue[];
   readonly tables: readonly FactTable[];
 }
 
@@ -54,7 +54,7 @@ function describeProcess(
   return `Its election timer fires ${formatDeadline(status.electionDeadline, at)}.`;
 }
 
-function listLogFacts(replica: InspectedReplica, { cluster, at }: Inspection): readonly Fact[] {
+function listLogFacts(replica: InspectedReplica, { cluster, at }: Inspection): readonly NamedValue[] {
   const { status, currentTerm, votedFor, snapshotIndex } = replica;
   const lease = status?.timeouts?.find(({ kind }) => kind === "lease");
   const isCampaigning = status?.role === "candidate" || status?.role === "preCandidate";
@@ -84,7 +84,7 @@ export function describeReplica(inspection: Inspection): ReplicaText {
   if (replica === undefined)
     return { title: name, status: "It does not exist at this point of the run.", facts: [], tables: [] };
   const { status, stored, queue } = replica;
-  const facts: readonly Fact[] = [
+  const facts: readonly NamedValue[] = [
     ...(hasLeader(cluster) ? listLogFacts(replica, inspection) : [["items", status?.vectorCount] as const]),
     ["inbox", status && (status.inboxDepth > 0 ? plural(status.inboxDepth, "input") : "empty")],
     ["waiting reads", status?.waitingReads || undefined],

@@ -27,10 +27,10 @@ import { describeRepair } from "./repairStories.ts";
 /** Finds the live replicas outside the largest connected group. */
 function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] {
   const { alive } = health;
-  const [most = []] = alive
+  const [largestGroup = []] = alive
     .map((replica) => findReachableReplicas(health, replica))
     .sort((a, b) => b.length - a.length);
-  return alive.filter((replica) => !most.includes(replica));
+  return alive.filter((replica) => !largestGroup.includes(replica));
 }
 
 function explainWriteFailure({ config, health }: StoryContext, { best }: ClientAvailability): string {
@@ -38,22 +38,25 @@ function explainWriteFailure({ config, health }: StoryContext, { best }: ClientA
   const shrunken = findShrunkenQuorum(health);
   const writeQuorum = shrunken ?? config.writeQuorum;
   if (best === undefined) return "The clients cannot reach any replica.";
-  const who = shownName(best.replicaId);
+  const replicaName = shownName(best.replicaId);
   if (health.facts.metadata?.connected.includes(best.replicaId) === false)
-    return `${who} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
+    return `${replicaName} refuses writes, because it cannot reach the metadata's leader.${shrunken ? ` Elsewhere, W has shrunk to ${shrunken}.` : ""}`;
   if (best.copies < writeQuorum) {
-    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${who} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
+    return `A write needs ${formatReplicaCount(writeQuorum)}, and ${replicaName} ${best.copies === 0 ? "cannot write to any" : `can only write to ${spellNumber(best.copies)}`}.`;
   }
-  return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${who} reaches only ${spellNumber(best.answers)}.`;
+  return `A write must first read from ${formatReplicaCount(readQuorum)}, but ${replicaName} reaches only ${spellNumber(best.answers)}.`;
 }
 
 /** The story when no client can write through any replica. */
-export function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
-  const [first] = outlooks;
-  if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
+export function narrateWriteOutage(
+  context: StoryContext,
+  availabilities: readonly ClientAvailability[],
+): Story | undefined {
+  const [first] = availabilities;
+  if (first === undefined || availabilities.some(({ canSave }) => canSave)) return undefined;
   const { health, facts } = context;
-  const willResume = (after: ClusterHealth): boolean =>
-    assessClientAvailability(after, after.rules).some(({ canSave }) => canSave);
+  const willResume = (healthAfter: ClusterHealth): boolean =>
+    assessClientAvailability(healthAfter, healthAfter.rules).some(({ canSave }) => canSave);
   const refusal = narrateMetadataOutage(health, facts.virtualNow);
   if (refusal !== undefined) return { ...suggestFix(health, willResume), ...refusal };
   if (willResume(health))
@@ -75,56 +78,63 @@ export function narrateWriteOutage(context: StoryContext, outlooks: readonly Cli
 /** The story when some replicas are unavailable or some clients cannot write, while others still can. */
 export function narrateDegradedCluster(
   context: StoryContext,
-  outlooks: readonly ClientAvailability[],
+  availabilities: readonly ClientAvailability[],
 ): Story | undefined {
   const { health, facts, config } = context;
   const { dead, alive, total } = health;
-  const cutOff = findMinorityReplicas(health);
-  const paused = alive.filter((replica) => !isResponsive(replica) && !cutOff.includes(replica));
-  const away = [...dead, ...paused, ...cutOff];
-  const [first] = away;
-  const isCutOff = first !== undefined && cutOff.includes(first);
-  const unable = outlooks.filter(({ canSave }) => !canSave);
-  const [failing] = unable;
-  if (first === undefined && failing === undefined) return undefined;
-  const old = isCutOff ? narrateStaleAnswer(context, first) : undefined;
-  if (old !== undefined) return old;
-  const words = formatList(
-    describeReplicaStates([dead, "down"], [paused, "paused"], [cutOff, describeSeparation(health, cutOff)]),
+  const isolated = findMinorityReplicas(health);
+  const pausedReplicas = alive.filter((replica) => !isResponsive(replica) && !isolated.includes(replica));
+  const unavailableReplicas = [...dead, ...pausedReplicas, ...isolated];
+  const [first] = unavailableReplicas;
+  const isIsolated = first !== undefined && isolated.includes(first);
+  const blockedClients = availabilities.filter(({ canSave }) => !canSave);
+  const [firstBlocked] = blockedClients;
+  if (first === undefined && firstBlocked === undefined) return undefined;
+  const staleAnswerStory = isIsolated ? narrateStaleAnswer(context, first) : undefined;
+  if (staleAnswerStory !== undefined) return staleAnswerStory;
+  const unavailableText = formatList(
+    describeReplicaStates([dead, "down"], [pausedReplicas, "paused"], [isolated, describeSeparation(health, isolated)]),
   );
-  const back = first && suggestRecovery(context, first, isCutOff);
-  if (failing !== undefined) {
-    const shops = formatClientsByReplica(unable, facts.clients);
-    const home = facts.clients.find(({ clientId }) => clientId === failing.clientId)?.home;
-    const isAlone = away.length === 1 && unable.length === 1 && home === first?.replicaId;
+  const recoverySuggestion = first && suggestRecovery(context, first, isIsolated);
+  if (firstBlocked !== undefined) {
+    const clientNames = formatClientsByReplica(blockedClients, facts.clients);
+    const homeId = facts.clients.find(({ clientId }) => clientId === firstBlocked.clientId)?.home;
+    const isOnlyHomeUnavailable =
+      unavailableReplicas.length === 1 && blockedClients.length === 1 && homeId === first?.replicaId;
     return {
       explains: "someFailures",
       sentence: pickFittingHeadline(
-        isAlone
-          ? `${words}, and its client cannot write.`
-          : `${words === "" ? "" : `${words}. `}${shops} cannot write.`,
-        `${shops} cannot write.`,
+        isOnlyHomeUnavailable
+          ? `${unavailableText}, and its client cannot write.`
+          : `${unavailableText === "" ? "" : `${unavailableText}. `}${clientNames} cannot write.`,
+        `${clientNames} cannot write.`,
         "Some clients cannot write.",
       ),
-      reason: explainWriteFailure(context, failing),
-      ...(back ??
-        suggestFix(health, (after) => assessClientAvailability(after, after.rules).every(({ canSave }) => canSave))),
+      reason: explainWriteFailure(context, firstBlocked),
+      ...(recoverySuggestion ??
+        suggestFix(health, (healthAfter) =>
+          assessClientAvailability(healthAfter, healthAfter.rules).every(({ canSave }) => canSave),
+        )),
     };
   }
-  const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
+  const countHeadline = capitalize(
+    `${spellNumber(unavailableReplicas.length)} of ${formatReplicaCount(total)} are unavailable`,
+  );
   const effect = describeStalledClients(facts) ?? WRITES_CONTINUE;
   // A client that rotates has no replica of its own to leave.
-  const moved = rotatesAllRequests(config) ? [] : outlooks.filter(({ asksElsewhere }) => asksElsewhere);
+  const redirectedClients = rotatesAllRequests(config)
+    ? []
+    : availabilities.filter(({ asksElsewhere }) => asksElsewhere);
   return {
     explains: "someFailures",
-    sentence: pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect),
+    sentence: pickFittingHeadline(`${unavailableText}. ${effect}`, `${countHeadline}. ${effect}`, effect),
     reason:
       describeExclusion([health]) ??
-      (moved.length > 0
-        ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
+      (redirectedClients.length > 0
+        ? `${formatClientsByReplica(redirectedClients, facts.clients)} now ${redirectedClients.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < total
           ? describeRepair(context, { isAway: true })
           : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`),
-    ...back,
+    ...recoverySuggestion,
   };
 }

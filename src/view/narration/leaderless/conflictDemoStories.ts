@@ -24,19 +24,19 @@ export function describeDemoProduct(payload: ItemPayload): string | undefined {
     ?.is;
 }
 
-interface ShoeWrite {
+interface DemoWrite {
   readonly event: ClusterEvent;
   readonly clientId: ClientId;
   readonly is: string;
 }
 
-function findDemoWrites({ events }: StoryHistory): readonly ShoeWrite[] {
+function findDemoWrites({ events }: StoryHistory): readonly DemoWrite[] {
   return events.flatMap((event) => {
     const command = event.fact.kind === "commandDone" ? event.fact.command : undefined;
     if (command?.kind !== "write" || command.draft.kind !== "put" || command.draft.id !== CONFLICT_DEMO_PRODUCT.id)
       return [];
-    const is = describeDemoProduct(command.draft.payload);
-    return is === undefined ? [] : [{ event, clientId: command.client, is }];
+    const productText = describeDemoProduct(command.draft.payload);
+    return productText === undefined ? [] : [{ event, clientId: command.client, is: productText }];
   });
 }
 
@@ -50,8 +50,9 @@ export function findSkippedModeChange({ events }: StoryHistory): ClusterEvent | 
 
 /** Offers the conflict demonstration once the guided tour has reached a leaderless cluster. */
 export function suggestConflictDemo({ past, run, facts }: StoryContext): StorySuggestion | undefined {
-  const hasSides = new Set(facts.clients.map(({ home }) => home)).size > 1;
-  if (findSkippedModeChange(past) === undefined || run.workload.dataset !== "products" || !hasSides) return undefined;
+  const hasSeveralHomes = new Set(facts.clients.map(({ home }) => home)).size > 1;
+  if (findSkippedModeChange(past) === undefined || run.workload.dataset !== "products" || !hasSeveralHomes)
+    return undefined;
   if (findDemoWrites(past).length > 0) return undefined;
   return {
     question: "What if two clients edit the same shoe?",
@@ -62,29 +63,30 @@ export function suggestConflictDemo({ past, run, facts }: StoryContext): StorySu
 /** The story during the demonstration's partition. */
 export function narrateConflictDemo(context: StoryContext): Story | undefined {
   const { past, facts } = context;
-  const cut = past.done.at(-1);
-  if (cut === undefined || !cut.isOwn || !isPartitionCommand(cut.command)) return undefined;
-  const writes = findDemoWrites(past).filter(({ event }) => event.sequence > cut.event.sequence);
+  const lastCommand = past.done.at(-1);
+  if (lastCommand === undefined || !lastCommand.isOwn || !isPartitionCommand(lastCommand.command)) return undefined;
+  const writes = findDemoWrites(past).filter(({ event }) => event.sequence > lastCommand.event.sequence);
   const last = past.events.findLast(({ fact }) => fact.kind === "commandDone");
   if (last === undefined || writes.at(-1)?.event !== last) return undefined;
-  const made = writes
+  const writeTexts = writes
     .slice(0, 2)
     .map((write) => `${formatClientsByReplica([write], facts.clients)} makes it ${write.is}.`);
   return {
     explains: "someFailures",
     sentence: "Both sides of the partition edit the same shoe.",
-    reason: made.join(" "),
+    reason: writeTexts.join(" "),
     ...suggestWaiting(context, "Which version survives the partition?", "Watch both sides."),
   };
 }
 
 /** The closing story, shown from when the partition heals until the next command. */
 export function narrateTourEnd({ past, facts }: StoryContext): Story | undefined {
-  const written = findDemoWrites(past).at(-1)?.event.sequence;
-  if (written === undefined || findSkippedModeChange(past) === undefined || facts.cuts.length > 0) return undefined;
-  const since = past.done.filter(({ event }) => event.sequence > written);
+  const lastWriteSequence = findDemoWrites(past).at(-1)?.event.sequence;
+  if (lastWriteSequence === undefined || findSkippedModeChange(past) === undefined || facts.cuts.length > 0)
+    return undefined;
+  const commandsSinceWrite = past.done.filter(({ event }) => event.sequence > lastWriteSequence);
   // Choosing a conflict rule is recorded at the time of the heal, so it does not count as a later command.
-  if (since.some(({ event }) => event.at !== since[0]?.event.at)) return undefined;
+  if (commandsSinceWrite.some(({ event }) => event.at !== commandsSinceWrite[0]?.event.at)) return undefined;
   return {
     sentence: "You have finished the tour.",
     reason: "A write is only as safe as the replicas that hold it. Without a leader, writes can conflict.",

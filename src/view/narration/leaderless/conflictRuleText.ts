@@ -21,14 +21,14 @@ export const CONFLICT_RULE_ORDER: readonly ConflictRule[] = ["lastWrite", "sibli
 
 /** The title of a rule for a conflict between `count` texts. It says which text remains. */
 export function formatConflictRuleTitle(rule: ConflictRule, count: number): string {
-  const all = count > 2 ? "all" : "both";
+  const quantifier = count > 2 ? "all" : "both";
   switch (rule) {
     case "lastWrite":
       return "Last write wins";
     case "siblings":
       return count > 2 ? "Keep all" : "Keep both";
     case "mean":
-      return `Average ${all}`;
+      return `Average ${quantifier}`;
     case "newestModel":
       return "Newest model wins";
   }
@@ -36,8 +36,8 @@ export function formatConflictRuleTitle(rule: ConflictRule, count: number): stri
 
 /** The position of an item in an answer, from 1; undefined when the answer does not have it. */
 export function findRankInAnswer(answer: readonly FoundItem[], id: string): number | undefined {
-  const place = answer.findIndex((found) => found.id === id);
-  return place === -1 ? undefined : place + 1;
+  const index = answer.findIndex((item) => item.id === id);
+  return index === -1 ? undefined : index + 1;
 }
 
 /** The index in `texts`, from 0, of the text that `found` shows; undefined for another item or version. */
@@ -45,17 +45,17 @@ export function findConflictTextIndex(
   { texts }: Pick<ItemConflict, "texts">,
   { version }: Pick<FoundItem, "version">,
 ): number | undefined {
-  const at = texts.findIndex((text) => compareVersions(text.version, version) === 0);
-  return at === -1 ? undefined : at;
+  const index = texts.findIndex((text) => compareVersions(text.version, version) === 0);
+  return index === -1 ? undefined : index;
 }
 
 /** True when the rule for newer embedding models keeps another text than "last write wins". */
 export function decidesByModel({ outcomes }: ItemConflict): boolean {
-  const shownBy = (wanted: ConflictRule) => outcomes.find(({ rule }) => rule === wanted)?.shown[0];
-  const [byModel, last] = [shownBy("newestModel"), shownBy("lastWrite")];
+  const winnerUnder = (wantedRule: ConflictRule) => outcomes.find(({ rule }) => rule === wantedRule)?.shown[0];
+  const [modelRuleWinner, last] = [winnerUnder("newestModel"), winnerUnder("lastWrite")];
   // A rule shows no text when the last write was a delete.
-  if (byModel === undefined || last === undefined) return byModel !== last;
-  return compareVersions(byModel.version, last.version) !== 0;
+  if (modelRuleWinner === undefined || last === undefined) return modelRuleWinner !== last;
+  return compareVersions(modelRuleWinner.version, last.version) !== 0;
 }
 
 function isDeleted({ versions }: Pick<ItemConflict, "versions">): boolean {
@@ -87,9 +87,9 @@ export function describePriceOutcome(
   const isKept = (side: number): boolean => shown.some((item) => findConflictTextIndex(conflict, item) === side);
   if (isKept(0) && isKept(1)) return `A read returns both ${prices[0]} and ${prices[1]}.`;
   if (!isKept(0) && !isKept(1)) return "Neither price wins.";
-  const [kept, other] = isKept(0) ? prices : prices.toReversed();
-  if (rule === "mean") return `${kept} wins, because only vectors are averaged.`;
-  return `${kept} wins, and ${other} is ${rule === "lastWrite" ? "discarded" : "hidden"}.`;
+  const [keptPrice, discardedPrice] = isKept(0) ? prices : prices.toReversed();
+  if (rule === "mean") return `${keptPrice} wins, because only vectors are averaged.`;
+  return `${keptPrice} wins, and ${discardedPrice} is ${rule === "lastWrite" ? "discarded" : "hidden"}.`;
 }
 
 /** A sentence about the customers of each side, who search for the words that their side wrote. */
@@ -98,16 +98,16 @@ export function describeRuleOutcome(
   { answers }: RuleOutcome,
   sides: readonly string[],
 ): string {
-  const seen = answers.map((answer) => answer.find(({ id }) => id === conflict.id));
-  const missing = sides.filter((_, at) => seen[at] === undefined);
-  const [one] = missing;
-  if (missing.length === sides.length) return "Nobody can find it now.";
-  if (one !== undefined) return `${one}’s customers cannot find it.`;
-  const texts = seen.map((found) => (found === undefined ? undefined : findConflictTextIndex(conflict, found)));
+  const itemByAnswer = answers.map((answer) => answer.find(({ id }) => id === conflict.id));
+  const missingSides = sides.filter((_, index) => itemByAnswer[index] === undefined);
+  const [firstMissingSide] = missingSides;
+  if (missingSides.length === sides.length) return "Nobody can find it now.";
+  if (firstMissingSide !== undefined) return `${firstMissingSide}’s customers cannot find it.`;
+  const texts = itemByAnswer.map((item) => (item === undefined ? undefined : findConflictTextIndex(conflict, item)));
   if (sides.length < 2) return `${sides[0]}’s customers find it.`;
-  if (texts.every((text, at) => text === at)) return "Each side finds its own version.";
+  if (texts.every((text, index) => text === index)) return "Each side finds its own version.";
   const [text] = texts;
-  const writer = text === undefined || texts.some((other) => other !== text) ? undefined : sides[text];
+  const writer = text === undefined || texts.some((otherText) => otherText !== text) ? undefined : sides[text];
   return writer === undefined ? "Everyone finds it." : `Everyone finds ${writer}’s version.`;
 }
 
@@ -123,7 +123,7 @@ export function describeEmbeddingModel(
 
 /** Warns that the comparison uses exact search, whereas replicas with an approximate index may miss items. */
 export function describeIndexCaveat({ replicas }: SearchIndexConfig): string {
-  const isOne = replicas !== "all" && replicas.length === 1;
-  const who = replicas === "all" ? "The replicas" : formatNames(replicas);
-  return `These results use exact search. ${who} ${isOne ? "has" : "have"} an approximate index, which may miss items.`;
+  const isSingular = replicas !== "all" && replicas.length === 1;
+  const names = replicas === "all" ? "The replicas" : formatNames(replicas);
+  return `These results use exact search. ${names} ${isSingular ? "has" : "have"} an approximate index, which may miss items.`;
 }

@@ -37,8 +37,8 @@ export function nameConflictSides(
   { regions }: Pick<ClusterConfig, "regions">,
 ): readonly string[] {
   const homes = writers.map((writer) => regions.find(({ replicas }) => replicas.includes(writer))?.name);
-  const isTold = homes.every((home) => home !== undefined) && new Set(homes).size === writers.length;
-  return writers.map((writer, at) => (isTold ? homes[at] : undefined) ?? shownName(writer));
+  const hasDistinctHomes = homes.every((home) => home !== undefined) && new Set(homes).size === writers.length;
+  return writers.map((writer, index) => (hasDistinctHomes ? homes[index] : undefined) ?? shownName(writer));
 }
 
 const DEFAULT_NOUNS: Readonly<Record<ItemPayload["kind"], string>> = {
@@ -59,12 +59,14 @@ export function findCommonNoun(payloads: readonly ItemPayload[]): string {
   if (first === undefined) return DEFAULT_NOUNS.product;
   const names = payloads.map(({ name }) => name.toLowerCase().split(" "));
   const last = names[0]?.at(-1) ?? "";
-  const isCommon = names.every(
+  const shareLastWord = names.every(
     (words) => words.length > 1 && words.at(-1) === last && !words.some((word) => TITLE_STOP_WORDS.has(word)),
   );
-  const isTitled = payloads.some((payload) => payload.kind === "product" && payload.category === TITLED_CATEGORY);
-  const differ = new Set(payloads.map(({ name }) => name)).size === payloads.length;
-  return isCommon && differ && !isTitled && /^[a-z]{2,14}$/.test(last) ? last : DEFAULT_NOUNS[first.kind];
+  const hasTitles = payloads.some((payload) => payload.kind === "product" && payload.category === TITLED_CATEGORY);
+  const areNamesDistinct = new Set(payloads.map(({ name }) => name)).size === payloads.length;
+  return shareLastWord && areNamesDistinct && !hasTitles && /^[a-z]{2,14}$/.test(last)
+    ? last
+    : DEFAULT_NOUNS[first.kind];
 }
 
 /** A sentence such as "One shoe has two conflicting versions." */
@@ -75,11 +77,11 @@ export function formatConflictHeadline({ texts, count }: PartitionConflict): str
 
 /** A sentence about the text that remains under the rule of the running cluster. */
 function describeSurvivor({ texts, count }: PartitionConflict, config: ClusterConfig): string {
-  const [earlier, later] = texts;
+  const [earlierText, laterText] = texts;
   const prices = findConflictPrices(texts);
   const rule = leaderlessConfigOf(config).conflictRule;
   if (rule === "siblings") return count === 2 ? "Both are kept." : "All of them are kept.";
-  if (rule === "newestModel" && earlier.model > later.model) return "The newest model wins.";
+  if (rule === "newestModel" && earlierText.model > laterText.model) return "The newest model wins.";
   if (prices === undefined) return rule === "mean" ? "Their vectors are averaged." : "The last write wins.";
   // The other rules keep the earlier version on the disk.
   return rule === "lastWrite"
@@ -89,19 +91,26 @@ function describeSurvivor({ texts, count }: PartitionConflict, config: ClusterCo
 
 /** The reason in the story of a conflict: who wrote the texts, and which one remains. */
 export function explainConflict(conflict: PartitionConflict, config: ClusterConfig): string {
-  const [one, other] = nameConflictSides(
+  const [firstSide, secondSide] = nameConflictSides(
     conflict.texts.map(({ writer }) => writer),
     config,
   );
-  const stays = describeSurvivor(conflict, config);
+  const survivorText = describeSurvivor(conflict, config);
   const prices = findConflictPrices(conflict.texts);
-  if (prices !== undefined) return `${one} wrote ${prices[0]}, and ${other} wrote ${prices[1]}. ${stays}`;
-  const wrote = `${one} and ${other} each wrote one`;
+  if (prices !== undefined)
+    return `${firstSide} wrote ${prices[0]}, and ${secondSide} wrote ${prices[1]}. ${survivorText}`;
+  const writersText = `${firstSide} and ${secondSide} each wrote one`;
   const [first, second] = conflict.texts.map(({ payload }) => describeDemoProduct(payload));
-  const made =
-    first === undefined || second === undefined ? [] : [`${one} made it ${first}, and ${other} ${second}. ${stays}`];
-  const told = [...made, `${wrote} during the partition. ${stays}`, `${wrote}. ${stays}`];
-  return told.find(({ length }) => length <= 110) ?? `Each side of the partition wrote one. ${stays}`;
+  const detailedTexts =
+    first === undefined || second === undefined
+      ? []
+      : [`${firstSide} made it ${first}, and ${secondSide} ${second}. ${survivorText}`];
+  const candidateTexts = [
+    ...detailedTexts,
+    `${writersText} during the partition. ${survivorText}`,
+    `${writersText}. ${survivorText}`,
+  ];
+  return candidateTexts.find(({ length }) => length <= 110) ?? `Each side of the partition wrote one. ${survivorText}`;
 }
 
 /** The text on the mark of a conflict on the timeline. A small mark shows only the first part. */

@@ -49,19 +49,19 @@ const LESSON_SUGGESTION: StorySuggestion = {
 
 /** The story after a lost write, until the next command. */
 function narrateLoss(context: StoryContext): Story | undefined {
-  const loss = findRecentLoss(context.past);
+  const lossEvent = findRecentLoss(context.past);
   const { total } = context.losses;
-  if (loss?.fact.kind !== "writeLost" || total === 0) return undefined;
-  const isOne = total === 1;
+  if (lossEvent?.fact.kind !== "writeLost" || total === 0) return undefined;
+  const isSingular = total === 1;
   const explain = (cause: string): string => withLateLosses(cause, context.facts.requests, total);
-  const told = {
-    sentence: `${formatWriteCount(total, "acknowledged")} ${isOne ? "was" : "were"} lost.`,
+  const baseStory = {
+    sentence: `${formatWriteCount(total, "acknowledged")} ${isSingular ? "was" : "were"} lost.`,
     ...offerShowLoss(context),
   };
-  if (loss.fact.to === undefined)
-    return { ...told, reason: explain("No replica has the data any more."), ...suggestExplainingLoss(loss) };
+  if (lossEvent.fact.to === undefined)
+    return { ...baseStory, reason: explain("No replica has the data any more."), ...suggestExplainingLoss(lossEvent) };
   return {
-    ...told,
+    ...baseStory,
     reason: explain(describeClock(context) ?? "Two writes to one product conflicted, and only one was kept."),
     question: "What decides which write wins?",
     step: createCompareRulesButton("Show which write wins"),
@@ -84,12 +84,12 @@ function describeClock(context: StoryContext): string | undefined {
 function narrateClockSkew(context: StoryContext): Story | undefined {
   const [first] = findSkewedClocks(context);
   if (first === undefined) return undefined;
-  const who = shownName(first.replicaId);
+  const replicaName = shownName(first.replicaId);
   return {
-    sentence: `${who}'s clock is wrong.`,
+    sentence: `${replicaName}'s clock is wrong.`,
     reason: "When two writes conflict, the older one may win.",
     question: "What if the clock were correct?",
-    step: createCommandButton(`Correct ${who}'s clock`, {
+    step: createCommandButton(`Correct ${replicaName}'s clock`, {
       kind: "clock",
       replicaId: first.replicaId,
       offset: ZERO,
@@ -121,21 +121,25 @@ function narrateDisjointQuorums({ config, facts, past }: StoryContext): Story | 
       ...LESSON_SUGGESTION,
     };
   if (writeQuorum + readQuorum > replicaCount) return undefined;
-  const enough = replicaCount - writeQuorum + 1;
+  const overlappingReadQuorum = replicaCount - writeQuorum + 1;
   return {
     sentence: "A search may miss an acknowledged write.",
     reason: `${capitalize(formatReplicaCount(writeQuorum))} ${writeQuorum === 1 ? "has" : "have"} it at first, and a search may ask ${readQuorum === 1 ? "another" : "others"}.`,
-    question: `What if a search asked ${formatReplicaCount(enough)}?`,
-    step: createCommandButton(`Use a read quorum of ${enough}`, { kind: "setQuorum", writeQuorum, readQuorum: enough }),
+    question: `What if a search asked ${formatReplicaCount(overlappingReadQuorum)}?`,
+    step: createCommandButton(`Use a read quorum of ${overlappingReadQuorum}`, {
+      kind: "setQuorum",
+      writeQuorum,
+      readQuorum: overlappingReadQuorum,
+    }),
   };
 }
 
 /** Tells whether a replica has been killed since the switch to leaderless mode, and whether a partition followed. */
-function getTriedFaults(past: StoryHistory): { readonly hasKilled: boolean; readonly hasCut: boolean } {
-  const { done } = past;
-  const told = findSkippedModeChange(past);
+function getTriedFaults(history: StoryHistory): { readonly hasKilled: boolean; readonly hasCut: boolean } {
+  const { done } = history;
+  const skippedModeChange = findSkippedModeChange(history);
   const death = done.findLast(({ command }) => command.kind === "crash")?.event.sequence;
-  if (death === undefined || death < (told?.sequence ?? 0)) return { hasKilled: false, hasCut: false };
+  if (death === undefined || death < (skippedModeChange?.sequence ?? 0)) return { hasKilled: false, hasCut: false };
   return {
     hasKilled: true,
     hasCut: done.some(({ command, event }) => isPartitionCommand(command) && event.sequence > death),
@@ -184,28 +188,28 @@ function narrateHealthy(context: StoryContext): Story {
   const { config, losses } = context;
   const { replicaCount, writeQuorum } = config;
   const introduction = narrateMetadataLeader(context.health);
-  const usual = introduction?.sentence ?? "There is no leader. Any replica accepts writes.";
-  const told =
-    narrateAutomaticFaults(context, usual) ??
+  const defaultSentence = introduction?.sentence ?? "There is no leader. Any replica accepts writes.";
+  const baseStory =
+    narrateAutomaticFaults(context, defaultSentence) ??
     narrateClockSkew(context) ??
     narrateLastFault(context) ??
     (losses.total > 0 || getTriedFaults(context.past).hasKilled ? undefined : introduction) ??
     narrateDisjointQuorums(context);
-  if (told !== undefined) return told;
-  const isOne = replicaCount === 1;
-  const share =
+  if (baseStory !== undefined) return baseStory;
+  const isSingular = replicaCount === 1;
+  const quorumText =
     writeQuorum === replicaCount
       ? "all replicas have it"
       : `${spellQuantity(writeQuorum, "replica has", "replicas have")} it`;
-  const lost = `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`;
+  const lostText = `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`;
   return {
-    sentence: isOne ? "One replica holds all the data." : usual,
+    sentence: isSingular ? "One replica holds all the data." : defaultSentence,
     reason:
       losses.total > 0
-        ? withLateLosses(lost, context.facts.requests, losses.total)
-        : isOne
+        ? withLateLosses(lostText, context.facts.requests, losses.total)
+        : isSingular
           ? "Each write is stored on only one disk."
-          : `A write is acknowledged once ${share}.`,
+          : `A write is acknowledged once ${quorumText}.`,
     ...describeRecovery(context),
     ...compareWithEarlierModes(context),
     ...suggestExperiment(context),
@@ -226,37 +230,37 @@ function narrateConflict(context: StoryContext): Story | undefined {
     ({ at, fact }) => at >= (conflict.since ?? 0) && fact.kind === "commandDone" && fact.command.kind === "write",
   );
   if (!hasUserWritten && compareWithEarlierModes(context) !== undefined) return undefined;
-  const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
+  const baseStory = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
   const suggestion = findConflictPrices(conflict.texts)
     ? { question: "What would another rule keep?", step: createCompareRulesButton("Compare the rules") }
     : { question: "Who can still find it?", step: createCompareRulesButton() };
   return facts.seenConflictAt === conflict.at || isConflictRuleChosen(conflict, facts)
     ? (narrateTourEnd(context) ?? {
-        ...told,
+        ...baseStory,
         more: createCompareRulesButton("Compare the rules"),
         ...suggestExperiment(context),
       })
-    : { ...told, ...suggestion };
+    : { ...baseStory, ...suggestion };
 }
 
 /** Chooses the highest-priority story for a leaderless cluster. */
 export function narrateLeaderlessCluster(context: StoryContext): Story {
   const { health } = context;
   if (health.alive.length === 0) return narrateAllDown(context.facts, health.total);
-  const outlooks = assessClientAvailability(health);
-  const far = narrateDistantReplicas(context);
+  const availabilities = assessClientAvailability(health);
+  const distanceStory = narrateDistantReplicas(context);
   return (
-    narrateWriteOutage(context, outlooks) ??
-    (wasReplicaJustMoved(context) ? far : undefined) ??
+    narrateWriteOutage(context, availabilities) ??
+    (wasReplicaJustMoved(context) ? distanceStory : undefined) ??
     narrateConflictDemo(context) ??
     narrateLossInSearch(context, describeClock(context)) ??
     narrateLoss(context) ??
-    narrateDegradedCluster(context, outlooks) ??
+    narrateDegradedCluster(context, availabilities) ??
     narrateConflict(context) ??
     narrateMissedOwnWrite(context) ??
     narrateIndexRebuild(context) ??
     narrateSlowdown(context) ??
-    far ??
+    distanceStory ??
     narrateMixedEmbeddings(context) ??
     narrateDivergence(context) ??
     narrateHealthy(context)

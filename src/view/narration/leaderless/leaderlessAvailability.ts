@@ -38,13 +38,13 @@ function assessCoordinator(
   rules: QuorumRules = findCurrentLeaderlessRules(health),
 ): Coordinator {
   const { replicaId } = replica;
-  const responding = findReachableReplicas(health, replica).filter(isResponsive);
-  const storing = listReplicaIds(responding.filter(({ conditions }) => !conditions.refusesWrites));
+  const responsiveReplicas = findReachableReplicas(health, replica).filter(isResponsive);
+  const storingIds = listReplicaIds(responsiveReplicas.filter(({ conditions }) => !conditions.refusesWrites));
   return {
     replicaId,
-    copies: tallyQuorum(rules.writeQuorum(replicaId, storing), storing).reached,
-    answers: tallyQuorum(rules.readQuorum(replicaId), listReplicaIds(responding)).reached,
-    canWrite: rules.canAcknowledge(replicaId, listReplicaIds(responding), storing),
+    copies: tallyQuorum(rules.writeQuorum(replicaId, storingIds), storingIds).reached,
+    answers: tallyQuorum(rules.readQuorum(replicaId), listReplicaIds(responsiveReplicas)).reached,
+    canWrite: rules.canAcknowledge(replicaId, listReplicaIds(responsiveReplicas), storingIds),
   };
 }
 
@@ -54,13 +54,14 @@ function assessClient(
   { clientId, home }: ClientSummary,
 ): ClientAvailability {
   const { facts } = health;
-  const reached = coordinators.filter(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId));
-  const able = reached.find(({ canWrite }) => canWrite);
+  const reachableCoordinators = coordinators.filter(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId));
+  const writableCoordinator = reachableCoordinators.find(({ canWrite }) => canWrite);
   return {
     clientId,
-    best: able ?? reached.toSorted((one, other) => other.copies - one.copies || other.answers - one.answers)[0],
-    canSave: able !== undefined,
-    asksElsewhere: !reached.some(({ replicaId }) => replicaId === home),
+    best:
+      writableCoordinator ?? reachableCoordinators.toSorted((a, b) => b.copies - a.copies || b.answers - a.answers)[0],
+    canSave: writableCoordinator !== undefined,
+    asksElsewhere: !reachableCoordinators.some(({ replicaId }) => replicaId === home),
   };
 }
 
@@ -71,8 +72,10 @@ export function findWritableCoordinators(health: ClusterHealth, rules?: QuorumRu
 
 /** True if at least one replica is running and every running replica can complete a write. */
 export function canAllCoordinateWrites(health: ClusterHealth): boolean {
-  const awake = health.alive.filter(isResponsive);
-  return awake.length > 0 && awake.every((replica) => assessCoordinator(health, replica).canWrite);
+  const responsiveReplicas = health.alive.filter(isResponsive);
+  return (
+    responsiveReplicas.length > 0 && responsiveReplicas.every((replica) => assessCoordinator(health, replica).canWrite)
+  );
 }
 
 /** Determines for each client whether it can write through any replica that it reaches. */
@@ -84,9 +87,11 @@ export function assessClientAvailability(health: ClusterHealth, rules?: QuorumRu
 /** The size of the smallest write quorum in use, if leaving out replicas has made it smaller than W. */
 export function findShrunkenQuorum(health: ClusterHealth): number | undefined {
   const rules = findCurrentLeaderlessRules(health);
-  const coordinators = health.alive.filter((one) => isResponsive(one) && one.conditions.excluded !== undefined);
-  const least = Math.min(
+  const coordinators = health.alive.filter(
+    (replica) => isResponsive(replica) && replica.conditions.excluded !== undefined,
+  );
+  const minQuorumSize = Math.min(
     ...coordinators.map(({ replicaId }) => tallyQuorum(rules.writeQuorum(replicaId, []), []).needed),
   );
-  return least < health.config.writeQuorum ? least : undefined;
+  return minQuorumSize < health.config.writeQuorum ? minQuorumSize : undefined;
 }

@@ -13,7 +13,7 @@ type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim
 
 const MILLISECOND = millis(1);
 
-const KINDS: Readonly<Record<LeaderlessClaim["kind"], true>> = {
+const LEADERLESS_CLAIM_KINDS: Readonly<Record<LeaderlessClaim["kind"], true>> = {
   outstamped: true,
   stamped: true,
   copied: true,
@@ -29,31 +29,31 @@ const KINDS: Readonly<Record<LeaderlessClaim["kind"], true>> = {
 };
 
 export function isLeaderlessClaim(claim: Claim): claim is LeaderlessClaim {
-  return claim.kind in KINDS;
+  return claim.kind in LEADERLESS_CLAIM_KINDS;
 }
 
 function describeClockSkew(clockAhead: Micros): string {
   if (clockAhead === 0) return "";
-  const off = formatDuration(micros(Math.abs(clockAhead)));
-  return `, when its clock was ${off} ${clockAhead > 0 ? "fast" : "slow"},`;
+  const skewText = formatDuration(micros(Math.abs(clockAhead)));
+  return `, when its clock was ${skewText} ${clockAhead > 0 ? "fast" : "slow"},`;
 }
 
-function describeStamped({ which, who, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
-  const took = `${shownName(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
+function describeStampedClaim({ which, who, takenAt, stamp, clockAhead }: ClaimOfKind<"stamped">): string {
+  const acceptedText = `${shownName(who)} accepted the ${which} write at ${formatClock(takenAt)}${describeClockSkew(clockAhead)}`;
   // The time stamp of a coordinator is always higher than all that it has given or received.
-  const above = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
-  return `${took} and timestamped it ${formatClock(stamp)}${above}`;
+  const timestampSuffix = stamp > takenAt + clockAhead + MILLISECOND ? ", later than any timestamp it had seen" : "";
+  return `${acceptedText} and timestamped it ${formatClock(stamp)}${timestampSuffix}`;
 }
 
-function describeOutstamped({ where }: ClaimOfKind<"outstamped">): string {
-  const place =
+function describeOutstampedClaim({ where }: ClaimOfKind<"outstamped">): string {
+  const consequenceText =
     where.length === 0 ? "" : `, so ${formatNames(where)} ${where.length === 1 ? "keeps" : "keep"} the older write`;
-  return `an older write of the same item has a later timestamp${place}`;
+  return `an older write of the same item has a later timestamp${consequenceText}`;
 }
 
-function describeCopied({ who, needed }: ClaimOfKind<"copied">): string {
-  const had = who.length === 0 ? "no disk kept it" : `${formatNames(who)} had it on disk`;
-  return `${had} when it was acknowledged with W = ${needed}`;
+function describeCopiedClaim({ who, needed }: ClaimOfKind<"copied">): string {
+  const holdersText = who.length === 0 ? "no disk kept it" : `${formatNames(who)} had it on disk`;
+  return `${holdersText} when it was acknowledged with W = ${needed}`;
 }
 
 const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["how"], string>> = {
@@ -62,21 +62,21 @@ const DISK_LOSSES: Readonly<Record<ClaimOfKind<"diskLost">["how"], string>> = {
   damaged: "when a record was corrupted",
 };
 
-function describeCounted({ who, question }: ClaimOfKind<"counted">): string {
-  const alone = who.length === 1 ? " alone" : "";
-  return `the answer is based on what ${formatNames(who)}${alone} ${question === "get" ? "held" : "found"}: R was ${who.length}`;
+function describeCountedClaim({ who, question }: ClaimOfKind<"counted">): string {
+  const aloneSuffix = who.length === 1 ? " alone" : "";
+  return `the answer is based on what ${formatNames(who)}${aloneSuffix} ${question === "get" ? "held" : "found"}: R was ${who.length}`;
 }
 
 function describeMissedBy({ id, who, holders, wasRead }: ClaimOfKind<"missedBy">, context: ItemNameContext): string {
   const newest = wasRead ? "the version that the client had read before" : "the latest acknowledged write";
-  const had = holders.length === 0 ? "" : `; ${formatNames(holders)} had it`;
-  const lacked = who.length === 1 ? `${formatNames(who)} did not have` : `neither ${formatNames(who, "nor")} had`;
-  return `${lacked} ${newest} of ${formatItem(id, context)}${had}`;
+  const holdersText = holders.length === 0 ? "" : `; ${formatNames(holders)} had it`;
+  const lackedText = who.length === 1 ? `${formatNames(who)} did not have` : `neither ${formatNames(who, "nor")} had`;
+  return `${lackedText} ${newest} of ${formatItem(id, context)}${holdersText}`;
 }
 
-function describeMixed({ models: { asked, others, items } }: ClaimOfKind<"modelsMixed">): string {
-  const [own, other] = asked === 1 ? ["first", "second"] : ["second", "first"];
-  return `the query was embedded by the ${own} model, and ${formatCount(others)} of ${plural(items, "item")} by the ${other}: vectors from different models cannot be compared`;
+function describeMixedModels({ models: { asked, others, items } }: ClaimOfKind<"modelsMixed">): string {
+  const [ownOrdinal, otherOrdinal] = asked === 1 ? ["first", "second"] : ["second", "first"];
+  return `the query was embedded by the ${ownOrdinal} model, and ${formatCount(others)} of ${plural(items, "item")} by the ${otherOrdinal}: vectors from different models cannot be compared`;
 }
 
 function describeRemedy(remedy: Remedy): string {
@@ -100,21 +100,21 @@ function describeRemedy(remedy: Remedy): string {
 export function describeLeaderlessClaim(claim: LeaderlessClaim, context: ItemNameContext): string {
   switch (claim.kind) {
     case "outstamped":
-      return describeOutstamped(claim);
+      return describeOutstampedClaim(claim);
     case "stamped":
-      return describeStamped(claim);
+      return describeStampedClaim(claim);
     case "copied":
-      return describeCopied(claim);
+      return describeCopiedClaim(claim);
     case "diskLost":
       return `${shownName(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
     case "counted":
-      return describeCounted(claim);
+      return describeCountedClaim(claim);
     case "missedBy":
       return describeMissedBy(claim, context);
     case "unconfirmed":
       return "the results may include deleted or stale items, because “Confirm search results” is off";
     case "modelsMixed":
-      return describeMixed(claim);
+      return describeMixedModels(claim);
     case "lacked":
       return `${shownName(claim.who)} does not have the latest write of ${formatItem(claim.id, context)}`;
     case "keptFor":

@@ -38,13 +38,13 @@ export function narrateMetadataOutage({ facts }: ClusterHealth, now: Micros, isS
       reason: `Every write needs the metadata's leader. Only ${voters} has a vote, so no other node can take over.`,
     };
   if (election === undefined) {
-    const lack = members.some(({ status }) => status === "wiped")
+    const problemText = members.some(({ status }) => status === "wiped")
       ? `A ${isSharded ? "machine" : "replica"} that has lost its disk cannot vote for one.`
       : `Electing one takes ${spellNumber(needed)} of ${voters ? `its ${spellQuantity(members.length, "voter")}` : countMembers(members.length, isSharded)}.`;
     return {
       explains: "writeOutage",
       sentence: "Writes are refused: the metadata has no majority.",
-      reason: `Every write needs the metadata's leader. ${lack}`,
+      reason: `Every write needs the metadata's leader. ${problemText}`,
     };
   }
   return {
@@ -69,25 +69,27 @@ export function explainAwaitedExclusion({ facts, config }: ClusterHealth, isShar
 
 /** `groups` has the cluster, or some of its shards. Undefined unless a quorum there leaves out a replica. */
 export function describeExclusion(groups: readonly ClusterHealth[], isSharded = false): string | undefined {
-  const affected = groups.find(({ facts: { metadata } }) => metadata?.group.leader && metadata.excluded.length > 0);
-  if (affected === undefined) return undefined;
-  const names = nameMembers(affected.facts.metadata?.group.excluded ?? [], isSharded);
+  const affectedGroup = groups.find(
+    ({ facts: { metadata } }) => metadata?.group.leader && metadata.excluded.length > 0,
+  );
+  if (affectedGroup === undefined) return undefined;
+  const names = nameMembers(affectedGroup.facts.metadata?.group.excluded ?? [], isSharded);
   const sizes = groups.flatMap((health) => findShrunkenQuorum(health) ?? []);
-  const usual = affected.config.writeQuorum;
+  const configuredQuorum = affectedGroup.config.writeQuorum;
   return sizes.length === 0
-    ? `New writes skip ${names}, but still need ${spellQuantity(usual, "replica")}.`
-    : `Quorums now leave out ${names}, so a write may be on only ${spellQuantity(Math.min(...sizes), "replica")} instead of ${spellNumber(usual)}.`;
+    ? `New writes skip ${names}, but still need ${spellQuantity(configuredQuorum, "replica")}.`
+    : `Quorums now leave out ${names}, so a write may be on only ${spellQuantity(Math.min(...sizes), "replica")} instead of ${spellNumber(configuredQuorum)}.`;
 }
 
 /** Introduces the metadata of a healthy cluster without shards. */
 export function narrateMetadataLeader({ facts, total }: ClusterHealth): Story | undefined {
   const leader = facts.metadata?.group.leader;
   if (leader === undefined || !isReplica(leader) || total === 1) return undefined;
-  const who = labelMember(leader, false);
+  const leaderName = labelMember(leader, false);
   return {
-    sentence: `The data has no leader, but ${who} leads the metadata.`,
-    reason: `Metadata describes the data, such as its schema. Any replica accepts writes while it can reach ${who}.`,
-    question: `What stops if ${who} dies?`,
+    sentence: `The data has no leader, but ${leaderName} leads the metadata.`,
+    reason: `Metadata describes the data, such as its schema. Any replica accepts writes while it can reach ${leaderName}.`,
+    question: `What stops if ${leaderName} dies?`,
     step: createKillButton(leader),
   };
 }

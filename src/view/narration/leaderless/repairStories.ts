@@ -42,17 +42,17 @@ export function describeRepair({ config, health, facts }: StoryContext, { isAway
 /** The story when replicas are missing writes and no background repair will deliver them soon. */
 export function narrateDivergence(context: StoryContext): Story | undefined {
   const { alive, config } = context.health;
-  const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
+  const laggingReplicas = alive.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy, repairDelay = ZERO } = leaderlessConfigOf(config);
   const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
   const rounds = isKept ? describeHintRounds(config) : undefined;
-  if (lacking.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
+  if (laggingReplicas.length === 0 || (rounds === undefined && ((antiEntropy && repairDelay === 0) || isKept)))
     return undefined;
-  const lack = lacking.length === 1 ? "is missing" : "are missing";
+  const verb = laggingReplicas.length === 1 ? "is missing" : "are missing";
   const story = {
     sentence: pickFittingHeadline(
-      `${formatReplicaNames(lacking)} ${lack} some writes.`,
-      `${capitalize(formatReplicaCount(lacking.length))} ${lack} some writes.`,
+      `${formatReplicaNames(laggingReplicas)} ${verb} some writes.`,
+      `${capitalize(formatReplicaCount(laggingReplicas.length))} ${verb} some writes.`,
     ),
     reason: describeRepair(context),
     question: "What if the replicas compared their data?",

@@ -57,18 +57,20 @@ function usesCommittedConfig({ members }: MembershipFrame, replica: ReplicaSumma
 
 /** Finds a voter set in which `leader` cannot reach a majority. During joint consensus there are two sets. */
 function findMissingMajority({ facts }: StoryContext, group: MembershipFrame, leader: ReplicaSummary) {
-  const heard = facts.replicas.filter(
-    (one) => isResponsive(one) && isConnected(facts.cuts, leader.replicaId, one.replicaId),
+  const reachableReplicas = facts.replicas.filter(
+    (replica) => isResponsive(replica) && isConnected(facts.cuts, leader.replicaId, replica.replicaId),
   );
-  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), listReplicaIds(heard));
+  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), listReplicaIds(reachableReplicas));
   return tally.reached < tally.needed ? tally : undefined;
 }
 
 /** Offers to heal the network or recover one of these replicas. Undefined if nothing is broken. */
 function createRecoveryButton({ facts }: StoryContext, ids: readonly ReplicaId[]): StoryButton | undefined {
   if (facts.cuts.length > 0) return createHealButton();
-  const away = facts.replicas.find((one) => ids.includes(one.replicaId) && !isResponsive(one));
-  return away && createRecoverButton(away);
+  const unresponsiveReplica = facts.replicas.find(
+    (replica) => ids.includes(replica.replicaId) && !isResponsive(replica),
+  );
+  return unresponsiveReplica && createRecoverButton(unresponsiveReplica);
 }
 
 export function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
@@ -85,18 +87,18 @@ function suggestBriefWait(context: StoryContext, question: string, note: string)
 }
 
 /** Offers to cancel the first request. A request that removes a non-voter cannot be cancelled. */
-export function offerCancel({ orders: [order], members }: MembershipFrame): Pick<Story, "more"> {
-  const isOpen = order?.kind !== "members" || order.leaving.every((id) => votersOf(members).includes(id));
-  const label = order?.kind === "restarts" ? "Cancel restart" : "Cancel change";
-  return order !== undefined && isOpen ? { more: createCancelButton(order.number, label) } : {};
+export function offerCancel({ orders: [request], members }: MembershipFrame): Pick<Story, "more"> {
+  const isOpen = request?.kind !== "members" || request.leaving.every((id) => votersOf(members).includes(id));
+  const label = request?.kind === "restarts" ? "Cancel restart" : "Cancel change";
+  return request !== undefined && isOpen ? { more: createCancelButton(request.number, label) } : {};
 }
 
 /** The story while a rolling restart waits to protect the quorum; undefined if another problem is more urgent. */
 function describeBlockedRestart(context: StoryContext, group: MembershipFrame): Story | undefined {
   const { health, losses } = context;
-  const [leader, rival] = health.leaders;
+  const [leader, rivalLeader] = health.leaders;
   const step = createRecoveryButton(context, group.members.voters);
-  const acceptsWrites = leader !== undefined && rival === undefined && canAcknowledgeWrites(health, leader);
+  const acceptsWrites = leader !== undefined && rivalLeader === undefined && canAcknowledgeWrites(health, leader);
   if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
     explains: "someFailures",
@@ -117,81 +119,84 @@ export function narrateRollingRestart(
   const { facts, health, losses } = context;
   const { replicas } = health.facts;
   const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
-  if (!replicas.every((one) => one === last || isResponsive(one))) return undefined;
+  if (!replicas.every((replica) => replica === last || isResponsive(replica))) return undefined;
   if (facts.cuts.length > 0) {
-    const [leader, rival] = health.leaders;
-    if (leader === undefined || rival !== undefined || !canAcknowledgeWrites(health, leader) || losses.doomed > 0)
+    const [leader, rivalLeader] = health.leaders;
+    if (leader === undefined || rivalLeader !== undefined || !canAcknowledgeWrites(health, leader) || losses.doomed > 0)
       return undefined;
     if (plan.caughtUp && last?.alive === true && !findReachableReplicas(health, leader).includes(last)) {
-      const who = nameOf(last.replicaId);
+      const replicaName = nameOf(last.replicaId);
       return {
         explains: "someFailures",
         sentence: "The rolling restart has stalled.",
-        reason: `${who} is ${describeSeparation(health, [last])}. The restart waits until ${who} has caught up.`,
+        reason: `${replicaName} is ${describeSeparation(health, [last])}. The restart waits until ${replicaName} has caught up.`,
         ...offerCancel(group),
         question: "How can it continue?",
         step: createHealButton(),
       };
     }
   }
-  const [down] = health.dead;
+  const [deadReplica] = health.dead;
   return {
     sentence: "A rolling restart is in progress.",
-    reason: down === undefined ? "All replicas are up at the moment." : `${nameOf(down.replicaId)} is restarting.`,
+    reason:
+      deadReplica === undefined
+        ? "All replicas are up at the moment."
+        : `${nameOf(deadReplica.replicaId)} is restarting.`,
     ...offerCancel(group),
     ...suggestWaiting(context, "Will the clients notice?", "Watch the clients."),
   };
 }
 
-function joining(
+function narrateJoiningReplica(
   context: StoryContext,
   group: MembershipFrame,
   newcomer: ReplicaSummary,
   leader?: ReplicaSummary,
 ): Story {
   const { facts, health, config } = context;
-  const { replicaId: about } = newcomer;
-  const who = nameOf(about);
-  const isHeard = isResponsive(newcomer) && isConnected(facts.cuts, about, leader?.replicaId ?? about);
-  if (!isHeard) {
-    const isWaitedFor = leader === undefined && group.members.learners.includes(about);
+  const { replicaId: subjectId } = newcomer;
+  const replicaName = nameOf(subjectId);
+  const canReachLeader = isResponsive(newcomer) && isConnected(facts.cuts, subjectId, leader?.replicaId ?? subjectId);
+  if (!canReachLeader) {
+    const isAwaitedLearner = leader === undefined && group.members.learners.includes(subjectId);
     return {
-      ...(isWaitedFor && { explains: "writeOutage" }),
-      sentence: `The new replica ${who} is not responding.`,
-      reason: isWaitedFor
+      ...(isAwaitedLearner && { explains: "writeOutage" }),
+      sentence: `The new replica ${replicaName} is not responding.`,
+      reason: isAwaitedLearner
         ? "Writes have stopped because they must reach it too."
         : "It cannot catch up until it responds.",
-      ...suggestRestoring(context, [about]),
+      ...suggestRestoring(context, [subjectId]),
     };
   }
   if (leader === undefined) {
     return {
-      about,
-      sentence: `${who} is catching up before it joins the quorum.`,
+      about: subjectId,
+      sentence: `${replicaName} is catching up before it joins the quorum.`,
       reason: "It is fetching the existing data. New writes must reach it too.",
-      ...suggestBriefWait(context, `What changes once ${who} has joined?`, "Watch it catch up."),
+      ...suggestBriefWait(context, `What changes once ${replicaName} has joined?`, "Watch it catch up."),
     };
   }
-  if (newcomer.membership !== "learner" && leader.goesBy?.learners.includes(about) !== true) {
+  if (newcomer.membership !== "learner" && leader.goesBy?.learners.includes(subjectId) !== true) {
     return {
-      sentence: `${who} is waiting to join.`,
+      sentence: `${replicaName} is waiting to join.`,
       reason: "A majority must agree first.",
       ...suggestBriefWait(context, "Will they agree?", "Watch the replicas."),
     };
   }
   return {
-    about,
-    sentence: `${who} is catching up as a learner.`,
+    about: subjectId,
+    sentence: `${replicaName} is catching up as a learner.`,
     reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(config, health.total)}`,
-    ...suggestBriefWait(context, `What changes once ${who} can vote?`, "Watch it catch up."),
+    ...suggestBriefWait(context, `What changes once ${replicaName} can vote?`, "Watch it catch up."),
   };
 }
 
-/** Without a leader: why the removal of `leaving` waits, and what would help; undefined if it can continue. */
-function explainBlockedRemoval(context: StoryContext, { members }: MembershipFrame, leaving: readonly ReplicaId[]) {
+/** Without a leader: why the removal of `leavingIds` waits, and what would help; undefined if it can continue. */
+function explainBlockedRemoval(context: StoryContext, { members }: MembershipFrame, leavingIds: readonly ReplicaId[]) {
   const { replicas, cuts, group } = context.facts;
   const voters = replicas.filter(({ replicaId }) => votersOf(members).includes(replicaId));
-  const cause = findRemovalBlocker(group?.asSet ?? context.config, voters, cuts, leaving.slice(0, 1));
+  const cause = findRemovalBlocker(group?.asSet ?? context.config, voters, cuts, leavingIds.slice(0, 1));
   if (cause === undefined) return undefined;
   if (cause === "cut") {
     return {
@@ -199,52 +204,55 @@ function explainBlockedRemoval(context: StoryContext, { members }: MembershipFra
       ...suggestRestoring(context, []),
     };
   }
-  const away = cause.map(({ replicaId }) => replicaId);
-  const reason = `More replicas must respond first, but ${formatNames(away)} ${isOrAre(away)} unavailable.`;
-  return { reason, ...suggestRestoring(context, away) };
+  const unavailableIds = cause.map(({ replicaId }) => replicaId);
+  const reason = `More replicas must respond first, but ${formatNames(unavailableIds)} ${isOrAre(unavailableIds)} unavailable.`;
+  return { reason, ...suggestRestoring(context, unavailableIds) };
 }
 
 /** The story for a request that is in progress. Omit `leader` in a leaderless cluster. */
 function narrateChangeProgress(
   context: StoryContext,
   group: MembershipFrame,
-  order: MembershipRequest,
+  request: MembershipRequest,
   leader?: ReplicaSummary,
 ): Story {
   const { facts, health, config, past } = context;
   const { voters, outgoing } = leader?.goesBy ?? group.members;
   const next = suggestBriefWait(context, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
-    const most = ({ length }: readonly ReplicaId[]) =>
+    const formatMajority = ({ length }: readonly ReplicaId[]) =>
       `${spellNumber(countVotesToElect(length))} of ${spellNumber(length)}`;
-    const reason = `Joint consensus needs ${most(outgoing)} old members and ${most(voters)} new members.`;
+    const reason = `Joint consensus needs ${formatMajority(outgoing)} old members and ${formatMajority(voters)} new members.`;
     return { sentence: "Old and new majorities must agree.", reason, ...next };
   }
   const newcomer = facts.replicas.find(
-    ({ replicaId }) => order.joining.includes(replicaId) && !voters.includes(replicaId),
+    ({ replicaId }) => request.joining.includes(replicaId) && !voters.includes(replicaId),
   );
-  if (newcomer !== undefined) return joining(context, group, newcomer, leader);
-  const leaving = order.leaving.filter((id) => allMembersOf(group.members).includes(id));
-  const before = past.events.findLast(({ fact }) => fact.kind === "orderEnded")?.fact;
-  const joined =
-    before?.kind === "orderEnded" && before.order.partOf === order.partOf && before.order.kind === "members"
-      ? before.order.joining
+  if (newcomer !== undefined) return narrateJoiningReplica(context, group, newcomer, leader);
+  const leavingIds = request.leaving.filter((id) => allMembersOf(group.members).includes(id));
+  const lastEndedRequest = past.events.findLast(({ fact }) => fact.kind === "orderEnded")?.fact;
+  const joinedIds =
+    lastEndedRequest?.kind === "orderEnded" &&
+    lastEndedRequest.order.partOf === request.partOf &&
+    lastEndedRequest.order.kind === "members"
+      ? lastEndedRequest.order.joining
       : [];
-  const removed = `${formatNames(leaving)} ${isOrAre(leaving)} being removed.`;
-  const changing = "A membership change is in progress.";
-  const held = leader === undefined && leaving.length > 0 ? explainBlockedRemoval(context, group, leaving) : undefined;
-  if (held !== undefined)
-    return { explains: "someFailures", sentence: pickFittingHeadline(removed, changing), ...held };
-  if (joined.length === 1 && leaving.length > 0) {
-    const share = describeRequiredReplicas(config, health.total);
+  const removed = `${formatNames(leavingIds)} ${isOrAre(leavingIds)} being removed.`;
+  const changeText = "A membership change is in progress.";
+  const blockedRemoval =
+    leader === undefined && leavingIds.length > 0 ? explainBlockedRemoval(context, group, leavingIds) : undefined;
+  if (blockedRemoval !== undefined)
+    return { explains: "someFailures", sentence: pickFittingHeadline(removed, changeText), ...blockedRemoval };
+  if (joinedIds.length === 1 && leavingIds.length > 0) {
+    const quorumText = describeRequiredReplicas(config, health.total);
     return {
-      sentence: `${formatNames(joined)} ${leader === undefined ? "has joined" : "can now vote"}. ${share}`,
+      sentence: `${formatNames(joinedIds)} ${leader === undefined ? "has joined" : "can now vote"}. ${quorumText}`,
       reason: removed,
       ...next,
     };
   }
   return {
-    sentence: leaving.length === 0 ? changing : pickFittingHeadline(removed, changing),
+    sentence: leavingIds.length === 0 ? changeText : pickFittingHeadline(removed, changeText),
     reason:
       leader === undefined
         ? "The replicas exchange their data first, so that no write is lost."
@@ -260,29 +268,34 @@ function narrateLostMajority(
   leader?: ReplicaSummary,
 ): Story | undefined {
   const { alive, dead, total, majority } = context.health;
-  const able = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
-  const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
-  if (hasElectionQuorum(context.health, alive) || survivor === undefined || gone === undefined) return undefined;
-  const left = (who: string) => `Of ${spellNumber(total)} replicas, only ${who} ${isOrAre(alive)} left.`;
-  const told: Omit<Story, "reason"> = {
+  const ableVoters = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
+  const [survivor, lastDeadReplica] = [ableVoters.find((replica) => replica === leader) ?? ableVoters[0], dead.at(-1)];
+  if (hasElectionQuorum(context.health, alive) || survivor === undefined || lastDeadReplica === undefined)
+    return undefined;
+  const describeSurvivors = (names: string) =>
+    `Of ${spellNumber(total)} replicas, only ${names} ${isOrAre(alive)} left.`;
+  const baseStory: Omit<Story, "reason"> = {
     explains: "writeOutage",
-    sentence: pickFittingHeadline(left(formatReplicaNames(alive)), left(spellNumber(alive.length))),
-    more: createRestartButton(gone.replicaId),
+    sentence: pickFittingHeadline(
+      describeSurvivors(formatReplicaNames(alive)),
+      describeSurvivors(spellNumber(alive.length)),
+    ),
+    more: createRestartButton(lastDeadReplica.replicaId),
   };
   // A removal is committed under the new configuration, whose majority may be one smaller.
   const mayShrink = context.config.changeCounts !== "committed" && alive.length === countVotesToElect(total - 1);
   if (leader !== undefined && mayShrink && group.orders.length === 0) {
-    const question = `What if ${nameOf(gone.replicaId)} were removed?`;
+    const question = `What if ${nameOf(lastDeadReplica.replicaId)} were removed?`;
     return {
-      ...told,
-      about: gone.replicaId,
+      ...baseStory,
+      about: lastDeadReplica.replicaId,
       reason: `A majority is ${formatReplicaCount(majority)}.`,
       question,
-      step: createRemoveButton(gone.replicaId),
+      step: createRemoveButton(lastDeadReplica.replicaId),
     };
   }
   return {
-    ...told,
+    ...baseStory,
     reason: "That is too few to elect a leader or change the membership.",
     question: "What if the others never come back?",
     step: createForceClusterButton(survivor.replicaId),
@@ -295,7 +308,7 @@ function narrateDisjointLeaders(
   group: MembershipFrame,
   leaders: readonly ReplicaSummary[],
 ): Story {
-  const haveMost = leaders.every(
+  const doLeadersHaveMajority = leaders.every(
     (leader) => isResponsive(leader) && findMissingMajority(context, group, leader) === undefined,
   );
   return {
@@ -304,7 +317,7 @@ function narrateDisjointLeaders(
       `${formatReplicaNames(leaders)} are leaders at the same time.`,
       "There are several leaders at the same time.",
     ),
-    reason: haveMost
+    reason: doLeadersHaveMajority
       ? "Each has a majority in its own list of members."
       : "Each replica counts votes using its own list of members.",
     ...suggestRestoring(
@@ -316,23 +329,24 @@ function narrateDisjointLeaders(
 
 function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame): Story | undefined {
   const { facts, health } = context;
-  const [order] = group.orders;
+  const [request] = group.orders;
   const leaders = findLeaders(facts.replicas);
   const [leader] = leaders;
-  const deciding = leader === undefined ? health.alive : leaders;
-  const areSettled = deciding.every((one) => usesCommittedConfig(group, one)) && group.members.outgoing === undefined;
+  const decidingReplicas = leader === undefined ? health.alive : leaders;
+  const areSettled =
+    decidingReplicas.every((replica) => usesCommittedConfig(group, replica)) && group.members.outgoing === undefined;
   if (leaders.length > 1) return areSettled ? undefined : narrateDisjointLeaders(context, group, leaders);
-  const lacking = leader && findMissingMajority(context, group, leader);
-  const isWorking = leader !== undefined && isResponsive(leader) && lacking === undefined;
-  if (isWorking && order?.kind === "members" && (leader.handsOverTo === undefined || !areSettled)) {
-    return { ...narrateChangeProgress(context, group, order, leader), ...offerCancel(group) };
+  const missingMajority = leader && findMissingMajority(context, group, leader);
+  const isWorking = leader !== undefined && isResponsive(leader) && missingMajority === undefined;
+  if (isWorking && request?.kind === "members" && (leader.handsOverTo === undefined || !areSettled)) {
+    return { ...narrateChangeProgress(context, group, request, leader), ...offerCancel(group) };
   }
   if (areSettled) {
-    const saves = leader !== undefined && order === undefined && canAcknowledgeWrites(health, leader);
-    return saves ? undefined : narrateLostMajority(context, group, leader);
+    const canAcknowledge = leader !== undefined && request === undefined && canAcknowledgeWrites(health, leader);
+    return canAcknowledge ? undefined : narrateLostMajority(context, group, leader);
   }
-  const everyone = facts.replicas.flatMap((one) => (one.membership === "removed" ? [] : [one.replicaId]));
-  if (leader === undefined || lacking === undefined) {
+  const memberIds = facts.replicas.flatMap((replica) => (replica.membership === "removed" ? [] : [replica.replicaId]));
+  if (leader === undefined || missingMajority === undefined) {
     return {
       explains: "writeOutage",
       sentence:
@@ -340,16 +354,18 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
           ? "There is no leader, and replicas disagree on membership."
           : "The replicas don't agree on the membership yet.",
       reason: "Each replica counts votes using its own list of members.",
-      ...suggestRestoring(context, everyone),
+      ...suggestRestoring(context, memberIds),
     };
   }
-  const { among: voters, needed, reached: answering } = lacking;
-  const heard =
-    answering === 0 ? "none responds" : `only ${spellNumber(answering)} ${answering === 1 ? "responds" : "respond"}`;
+  const { among: voters, needed, reached: respondingCount } = missingMajority;
+  const respondingText =
+    respondingCount === 0
+      ? "none responds"
+      : `only ${spellNumber(respondingCount)} ${respondingCount === 1 ? "responds" : "respond"}`;
   return {
     explains: "writeOutage",
     sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
-    reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${heard}.`,
+    reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${respondingText}.`,
     ...suggestRestoring(context, voters),
     ...offerCancel(group),
   };
@@ -359,10 +375,10 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
 export function narrateMembershipChange(context: StoryContext): Story | undefined {
   const { group } = context.facts;
   if (group === undefined) return undefined;
-  const [order] = group.orders;
-  const restarts = order?.kind === "restarts" ? narrateRollingRestart(context, group, order) : undefined;
+  const [request] = group.orders;
+  const restarts = request?.kind === "restarts" ? narrateRollingRestart(context, group, request) : undefined;
   if (restarts !== undefined) return restarts;
   if (hasLeader(context.config)) return narrateLeaderBasedChange(context, group);
-  if (order?.kind !== "members" || context.health.alive.length === 0) return undefined;
-  return { ...narrateChangeProgress(context, group, order), ...offerCancel(group) };
+  if (request?.kind !== "members" || context.health.alive.length === 0) return undefined;
+  return { ...narrateChangeProgress(context, group, request), ...offerCancel(group) };
 }

@@ -38,50 +38,54 @@ function waitsForController({ controller, replicas }: CostFacts): boolean {
   return leader === undefined || !isResponsive(leader) || !controller.connected.includes(leader.replicaId);
 }
 
-function without(servers: Replicas, ids: readonly ReplicaId[]): Replicas {
-  return servers.filter(({ replicaId }) => !ids.includes(replicaId));
+function excludeReplicas(replicas: Replicas, ids: readonly ReplicaId[]): Replicas {
+  return replicas.filter(({ replicaId }) => !ids.includes(replicaId));
 }
 
-/** Number of `servers` that are awake and connected to `hub`. */
-function countReachable(hub: ReplicaSummary, servers: Replicas, cuts: BlockedLinks): number {
-  return servers.filter((one) => isResponsive(one) && isConnected(cuts, hub.replicaId, one.replicaId)).length;
+/** Number of `replicas` that are awake and connected to `origin`. */
+function countReachable(origin: ReplicaSummary, replicas: Replicas, blockedLinks: BlockedLinks): number {
+  return replicas.filter(
+    (replica) => isResponsive(replica) && isConnected(blockedLinks, origin.replicaId, replica.replicaId),
+  ).length;
 }
 
 /** The most replicas that any one of them can reach, including itself. */
-function countLargestGroup(servers: Replicas, cuts: BlockedLinks): number {
-  return Math.max(0, ...servers.filter(isResponsive).map((hub) => countReachable(hub, servers, cuts)));
+function countLargestGroup(replicas: Replicas, blockedLinks: BlockedLinks): number {
+  return Math.max(0, ...replicas.filter(isResponsive).map((origin) => countReachable(origin, replicas, blockedLinks)));
 }
 
-/** Without a leader: true if a change has to wait for the `silent` voters. */
+/** Without a leader: true if a change has to wait for the `silentReplicas` voters. */
 function waitsForSilent(
   config: ClusterConfig,
   voters: Replicas,
-  silent: Replicas,
-  leaving: readonly ReplicaId[],
+  silentReplicas: Replicas,
+  leavingIds: readonly ReplicaId[],
 ): boolean {
-  const isLost = ({ alive, replicaId }: ReplicaSummary) => !alive && leaving.includes(replicaId);
-  return mayHideWrite(voters, silent, replicasToAcknowledge(config, voters.length), isLost);
+  const isLost = ({ alive, replicaId }: ReplicaSummary) => !alive && leavingIds.includes(replicaId);
+  return mayHideWrite(voters, silentReplicas, replicasToAcknowledge(config, voters.length), isLost);
 }
 
 /**
- * In a leaderless cluster, returns what blocks the removal of `leaving`: a partition (`"cut"`), some unavailable
+ * In a leaderless cluster, returns what blocks the removal of `leavingIds`: a partition (`"cut"`), some unavailable
  * replicas, or nothing.
  */
 export function findRemovalBlocker(
   config: ClusterConfig,
   voters: Replicas,
-  cuts: BlockedLinks,
-  leaving: readonly ReplicaId[],
+  blockedLinks: BlockedLinks,
+  leavingIds: readonly ReplicaId[],
 ): "cut" | Replicas | undefined {
-  const staying = without(voters, leaving);
-  const running = staying.filter(({ alive }) => alive);
-  const isCutOff = (one: ReplicaSummary) => running.some((other) => !isConnected(cuts, one.replicaId, other.replicaId));
-  if (running.some(isCutOff)) return "cut";
-  if (!running.every(isResponsive)) return running.filter((one) => !isResponsive(one));
-  if (running.length < replicasToAcknowledge(config, staying.length)) return staying.filter(({ alive }) => !alive);
-  const silent = voters.filter((one) => !isResponsive(one) || isCutOff(one));
-  if (!waitsForSilent(config, voters, silent, leaving)) return undefined;
-  return silent.some(isResponsive) ? "cut" : silent;
+  const stayingVoters = excludeReplicas(voters, leavingIds);
+  const running = stayingVoters.filter(({ alive }) => alive);
+  const isIsolated = (replica: ReplicaSummary) =>
+    running.some((otherReplica) => !isConnected(blockedLinks, replica.replicaId, otherReplica.replicaId));
+  if (running.some(isIsolated)) return "cut";
+  if (!running.every(isResponsive)) return running.filter((replica) => !isResponsive(replica));
+  if (running.length < replicasToAcknowledge(config, stayingVoters.length))
+    return stayingVoters.filter(({ alive }) => !alive);
+  const silentReplicas = voters.filter((voter) => !isResponsive(voter) || isIsolated(voter));
+  if (!waitsForSilent(config, voters, silentReplicas, leavingIds)) return undefined;
+  return silentReplicas.some(isResponsive) ? "cut" : silentReplicas;
 }
 
 /** True if a leader can commit the first step of a change without a majority of the current voters. */
@@ -95,8 +99,8 @@ function canCommitUnderNewConfig(config: ClusterConfig, { replicas, cuts }: Cost
       !config.rules.learnersFirst && countReachable(leader, voters, cuts) + 1 >= countVotesToElect(voters.length + 1)
     );
   }
-  const staying = without(voters, change.leaving.slice(0, 1));
-  return countReachable(leader, staying, cuts) >= countVotesToElect(staying.length);
+  const stayingVoters = excludeReplicas(voters, change.leaving.slice(0, 1));
+  return countReachable(leader, stayingVoters, cuts) >= countVotesToElect(stayingVoters.length);
 }
 
 /** Says what the change must wait for, or returns undefined if enough replicas are available. */
@@ -104,74 +108,80 @@ function describeBlocker(config: ClusterConfig, facts: CostFacts, change: VoterC
   const { cuts } = facts;
   const voters = filterVoters(facts.replicas);
   if (electsLeader(config)) {
-    const goesOn =
+    const canMakeProgress =
       countLargestGroup(voters, cuts) >= countVotesToElect(voters.length) ||
       canCommitUnderNewConfig(config, facts, change);
-    return goesOn ? undefined : "Needs a majority first.";
+    return canMakeProgress ? undefined : "Needs a majority first.";
   }
-  const silent = voters.filter(
-    (one) => !isResponsive(one) || countReachable(one, voters, cuts) < countLargestGroup(voters, cuts),
+  const silentReplicas = voters.filter(
+    (voter) => !isResponsive(voter) || countReachable(voter, voters, cuts) < countLargestGroup(voters, cuts),
   );
-  const waits =
+  const mustWait =
     change.joining > 0
-      ? waitsForSilent(config, voters, silent, change.leaving)
+      ? waitsForSilent(config, voters, silentReplicas, change.leaving)
       : findRemovalBlocker(config, voters, cuts, change.leaving) !== undefined;
-  return waits ? "Waits until more replicas respond." : undefined;
+  return mustWait ? "Waits until more replicas respond." : undefined;
 }
 
 /**
  * Says how many replicas must answer after the change, and how many may fail. A blocked change makes no claim about
- * fault tolerance. `now` holds W and R for the current voters.
+ * fault tolerance. `currentConfig` holds W and R for the current voters.
  */
-export function describeMembershipImpact(now: ClusterConfig, facts: CostFacts, change: VoterChange): string {
+export function describeMembershipImpact(currentConfig: ClusterConfig, facts: CostFacts, change: VoterChange): string {
   const { replicas, cuts, group } = facts;
   if (group !== undefined && group.orders.length > 0) return QUEUED_TEXT;
-  const config = group?.asSet ?? now;
-  const before = filterVoters(replicas);
-  const staying = without(before, change.leaving);
-  const [total, heard] = [staying.length + change.joining, countLargestGroup(staying, cuts)];
-  const [up, needed] = [heard + change.joining, countRequiredReplicas(config, total)];
+  const config = group?.asSet ?? currentConfig;
+  const currentVoters = filterVoters(replicas);
+  const stayingVoters = excludeReplicas(currentVoters, change.leaving);
+  const [total, reachableCount] = [stayingVoters.length + change.joining, countLargestGroup(stayingVoters, cuts)];
+  const [availableCount, requiredCount] = [reachableCount + change.joining, countRequiredReplicas(config, total)];
   if (waitsForController(facts)) return NO_CONTROLLER_TEXT;
   if (hasController(config))
-    return up < needed
+    return availableCount < requiredCount
       ? "Too few replicas would be available for writes."
       : `In-sync set: up to ${replicasToAcknowledge(config, total)} of ${total}.`;
-  const share = describeRequiredReplicas(config, total);
-  const lack = describeBlocker(config, facts, change);
-  if (up < needed) {
-    const verb = heard === staying.filter(({ alive }) => alive).length ? "be up" : "respond";
-    const few = `${share} ${up === 0 ? "None" : `Only ${spellNumber(up)}`} would ${verb}.`;
-    return lack === undefined ? few : `${lack} ${few}`;
+  const quorumText = describeRequiredReplicas(config, total);
+  const blockerText = describeBlocker(config, facts, change);
+  if (availableCount < requiredCount) {
+    const verb = reachableCount === stayingVoters.filter(({ alive }) => alive).length ? "be up" : "respond";
+    const shortfallText = `${quorumText} ${availableCount === 0 ? "None" : `Only ${spellNumber(availableCount)}`} would ${verb}.`;
+    return blockerText === undefined ? shortfallText : `${blockerText} ${shortfallText}`;
   }
-  const isSame = up - needed === countLargestGroup(before, cuts) - countRequiredReplicas(config, before.length);
-  return lack ?? `${share} ${capitalize(describeTolerableFailures(up - needed))}${isSame ? ", the same as now" : ""}.`;
+  const isSame =
+    availableCount - requiredCount ===
+    countLargestGroup(currentVoters, cuts) - countRequiredReplicas(config, currentVoters.length);
+  return (
+    blockerText ??
+    `${quorumText} ${capitalize(describeTolerableFailures(availableCount - requiredCount))}${isSame ? ", the same as now" : ""}.`
+  );
 }
 
 /** Says whether writes would continue during a rolling restart. */
 export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): string {
   const { replicas, cuts, group } = facts;
-  const orders = group?.orders ?? [];
-  if (orders.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
-  if (orders.length > 0) return QUEUED_TEXT;
+  const requests = group?.orders ?? [];
+  if (requests.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
+  if (requests.length > 0) return QUEUED_TEXT;
   if (config.rollingRestart === "safe" && waitsForController(facts)) return NO_CONTROLLER_TEXT;
   const voters = filterVoters(replicas);
-  const survivesWithout = (rules: QuorumRules, stopped: ReplicaId): boolean => {
-    const running = listReplicaIds(without(voters, [stopped]).filter(isResponsive));
-    return running.some((hub) =>
+  const survivesWithout = (rules: QuorumRules, stoppedId: ReplicaId): boolean => {
+    const running = listReplicaIds(excludeReplicas(voters, [stoppedId]).filter(isResponsive));
+    return running.some((origin) =>
       rules.canFailOver(
-        hub,
-        running.filter((id) => isConnected(cuts, hub, id)),
+        origin,
+        running.filter((id) => isConnected(cuts, origin, id)),
       ),
     );
   };
   const ids = listReplicaIds(voters);
   // A controller may take longer to notice a stopped replica than the replica takes to restart.
-  const hasSpare = !hasController(config) && ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
+  const toleratesOneFailure =
+    !hasController(config) && ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
   const hasToWait = ids.some(
     (id) =>
-      countLargestGroup(without(voters, [id]), cuts) < ids.length - 1 &&
+      countLargestGroup(excludeReplicas(voters, [id]), cuts) < ids.length - 1 &&
       !survivesWithout(restartRulesAmong(config, ids), id),
   );
   if (config.rollingRestart === "safe" && hasToWait) return "The restart will wait until more replicas are reachable.";
-  return `Each replica is down for a second. ${hasSpare ? "Writes can continue" : "Writes may stall"}.`;
+  return `Each replica is down for a second. ${toleratesOneFailure ? "Writes can continue" : "Writes may stall"}.`;
 }

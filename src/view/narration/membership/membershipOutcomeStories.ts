@@ -27,23 +27,23 @@ const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as c
 /** The story for a removed replica that is still running and will never learn of its removal. */
 function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story | undefined {
   const last = past.done.at(-1)?.command;
-  const stray = facts.replicas.find((one) => {
-    const asks = one.role === "candidate" || one.role === "preCandidate";
+  const disruptiveReplica = facts.replicas.find((replica) => {
+    const isCampaigning = replica.role === "candidate" || replica.role === "preCandidate";
     return (
-      one.membership === "removed" &&
-      isResponsive(one) &&
-      (asks || (last?.kind === "restart" && last.replicaId === one.replicaId))
+      replica.membership === "removed" &&
+      isResponsive(replica) &&
+      (isCampaigning || (last?.kind === "restart" && last.replicaId === replica.replicaId))
     );
   });
-  if (stray === undefined || !electsLeader(config)) return undefined;
-  const { replicaId: about } = stray;
-  const sentence = `${nameOf(about)} doesn't know that it was removed.`;
+  if (disruptiveReplica === undefined || !electsLeader(config)) return undefined;
+  const { replicaId: subjectId } = disruptiveReplica;
+  const sentence = `${nameOf(subjectId)} doesn't know that it was removed.`;
   return config.rules.preVote || config.rules.checkQuorum
     ? {
         sentence,
         reason: "It keeps requesting votes. Replicas that have a leader ignore it.",
         question: "What will stop it?",
-        step: createKillButton(about),
+        step: createKillButton(subjectId),
       }
     : {
         explains: "writeOutage",
@@ -58,9 +58,9 @@ function narrateRejectedChange(
   { past, health: { dead } }: StoryContext,
   { joining, leaving }: MembershipRequest,
 ): Story | undefined {
-  const fact = past.events.findLast((event) => event.fact.kind === "changeRefused")?.fact;
-  if (fact?.kind !== "changeRefused") return undefined;
-  const { needed, voters, answering } = fact;
+  const refusal = past.events.findLast((event) => event.fact.kind === "changeRefused")?.fact;
+  if (refusal?.kind !== "changeRefused") return undefined;
+  const { needed, voters, answering } = refusal;
   const reason = `The change needed ${spellNumber(needed)} of ${spellNumber(voters)} replicas, but only ${spellNumber(answering)} responded.`;
   if (joining.length === 1 && leaving.length === 0) {
     return {
@@ -70,13 +70,13 @@ function narrateRejectedChange(
       step: createMembershipButton("Add it as a learner", ruleOn("learnersFirst"), { kind: "addReplica" }),
     };
   }
-  const [down] = dead;
+  const [deadReplica] = dead;
   return {
     sentence: "The leader rejected the membership change.",
     reason,
-    ...(down === undefined
+    ...(deadReplica === undefined
       ? { note: "The membership is unchanged." }
-      : { question: "What if more replicas responded?", step: createRestartButton(down.replicaId) }),
+      : { question: "What if more replicas responded?", step: createRestartButton(deadReplica.replicaId) }),
   };
 }
 
@@ -84,41 +84,49 @@ function suggestNextFault(
   { facts, health }: StoryContext,
   { leaving }: Pick<MembershipRequest, "leaving">,
 ): StorySuggestion {
-  const spent = facts.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
-  if (spent !== undefined && health.leaders.length > 0) {
-    const { replicaId: about } = spent;
-    return { about, question: `What if someone restarts ${nameOf(about)}?`, step: createRestartButton(about) };
+  const stoppedLeaver = facts.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
+  if (stoppedLeaver !== undefined && health.leaders.length > 0) {
+    const { replicaId: subjectId } = stoppedLeaver;
+    return {
+      about: subjectId,
+      question: `What if someone restarts ${nameOf(subjectId)}?`,
+      step: createRestartButton(subjectId),
+    };
   }
   const victim = health.leaders[0] ?? health.alive[0];
   return victim === undefined ? {} : { question: "What if one dies now?", step: createKillButton(victim.replicaId) };
 }
 
-function narrateCompletedChange(context: StoryContext, order: MembershipRequest): Story {
+function narrateCompletedChange(context: StoryContext, request: MembershipRequest): Story {
   const { health, config, past } = context;
   const { total } = health;
-  const { joining, leaving } = order;
-  const spareOf = (voters: number) => voters - countRequiredReplicas(config, voters);
-  const share = describeRequiredReplicas(config, total);
-  const next = suggestNextFault(context, order);
-  const given = past.done.findLast(({ command }) => command.kind !== "transfer")?.command;
-  if (given?.kind === "replaceReplica" && leaving.includes(given.replicaId)) {
-    const reason = `A new replica has replaced ${nameOf(given.replicaId)} and has all the data.`;
+  const { joining, leaving } = request;
+  const tolerableFailuresOf = (voters: number) => voters - countRequiredReplicas(config, voters);
+  const quorumText = describeRequiredReplicas(config, total);
+  const next = suggestNextFault(context, request);
+  const lastCommand = past.done.findLast(({ command }) => command.kind !== "transfer")?.command;
+  if (lastCommand?.kind === "replaceReplica" && leaving.includes(lastCommand.replicaId)) {
+    const reason = `A new replica has replaced ${nameOf(lastCommand.replicaId)} and has all the data.`;
     return {
-      sentence: `With ${formatReplicaCount(total)}, the cluster ${describeTolerableFailures(spareOf(total))}.`,
+      sentence: `With ${formatReplicaCount(total)}, the cluster ${describeTolerableFailures(tolerableFailuresOf(total))}.`,
       reason,
       ...next,
     };
   }
   const verb = electsLeader(config) ? "can now vote" : `${hasOrHave(joining)} joined`;
-  const who =
+  const subject =
     joining.length > 0
       ? `${formatNames(joining)} ${verb}`
       : `${formatNames(leaving)} ${hasOrHave(leaving)} been removed`;
-  const isNoGain = joining.length === 1 && leaving.length === 0 && total > 1 && spareOf(total) === spareOf(total - 1);
-  const gain = isNoGain ? ` That is the same as with ${formatReplicaCount(total - 1)}.` : "";
+  const addsNoTolerance =
+    joining.length === 1 &&
+    leaving.length === 0 &&
+    total > 1 &&
+    tolerableFailuresOf(total) === tolerableFailuresOf(total - 1);
+  const noGainText = addsNoTolerance ? ` That is the same as with ${formatReplicaCount(total - 1)}.` : "";
   return {
-    sentence: pickFittingHeadline(`${who}. ${share}`, share),
-    reason: `The cluster ${describeTolerableFailures(spareOf(total))}.${gain}`,
+    sentence: pickFittingHeadline(`${subject}. ${quorumText}`, quorumText),
+    reason: `The cluster ${describeTolerableFailures(tolerableFailuresOf(total))}.${noGainText}`,
     ...next,
   };
 }
@@ -150,15 +158,16 @@ export function narrateMembershipOutcome(
 ): Story | undefined {
   const { facts, past, health, losses, config } = context;
   if (facts.group?.orders.length !== 0 || losses.doomed > 0 || findRecentLoss(past) !== undefined) return undefined;
-  const isWell =
-    facts.cuts.length === 0 && health.facts.replicas.every((one) => canVote(one) && !one.conditions.refusesWrites);
-  const stray = isWell ? narrateDisruptiveReplica(context) : undefined;
-  if (stray !== undefined) return stray;
+  const isHealthy =
+    facts.cuts.length === 0 &&
+    health.facts.replicas.every((replica) => canVote(replica) && !replica.conditions.refusesWrites);
+  const disruptionStory = isHealthy ? narrateDisruptiveReplica(context) : undefined;
+  if (disruptionStory !== undefined) return disruptionStory;
   const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");
   if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
   const { order, how } = end.fact;
   if (hasLeader(config) && health.leaders.length !== 1) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
-  if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;
+  if (how !== "done" || !isHealthy || facts.travelled.scriptEnd !== undefined) return undefined;
   return order.kind === "members" ? narrateChange(context, order) : narrateCompletedRestart(context, end);
 }

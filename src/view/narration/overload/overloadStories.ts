@@ -8,7 +8,7 @@ import type { Story } from "../storyTypes.ts";
 /** A single second varies too much for a headline. */
 const RECENT_SECONDS = 3;
 /** Less than 1, because some answers arrive in the second after their request. */
-const HEALTHY_SHARE = 0.9;
+const HEALTHY_ANSWER_FRACTION = 0.9;
 
 const NO_LIMIT = "A search takes no time in this run, so a healthy replica can answer any number of searches.";
 
@@ -53,9 +53,9 @@ function explainLoad({ requests, attempts, capacity, dropped, abandoned }: Recen
 const describeReplicas = (ids: readonly ReplicaId[], state: string) =>
   `${formatNames(ids)} ${ids.length === 1 ? "is" : "are"} ${state}`;
 
-function describeOutage(stopped: readonly ReplicaId[], paused: readonly ReplicaId[]): string {
-  if (paused.length === 0) return describeReplicas(stopped, "down");
-  return describeReplicas(stopped, paused.length === stopped.length ? "paused" : "down or paused");
+function describeOutage(stoppedIds: readonly ReplicaId[], pausedIds: readonly ReplicaId[]): string {
+  if (pausedIds.length === 0) return describeReplicas(stoppedIds, "down");
+  return describeReplicas(stoppedIds, pausedIds.length === stoppedIds.length ? "paused" : "down or paused");
 }
 
 /** False if searches take no time. The seconds in which no replica could search say nothing about that. */
@@ -64,32 +64,33 @@ function hasCapacityLimit({ samples }: LoadHistory): boolean {
   return sample === undefined || sample.capacity !== undefined;
 }
 
-function narrateFailure(load: RecentLoad, returned: readonly ReplicaId[] | undefined): OverloadNarration {
+function narrateFailure(load: RecentLoad, restartedIds: readonly ReplicaId[] | undefined): OverloadNarration {
   const amount = load.answered < load.requests / 2 ? "most" : "some";
   const isMetastable = load.abandoned > 0 && load.requests <= load.capacity && load.attempts > load.capacity;
   return {
     phase: "failing",
-    sentence: `${returned === undefined ? "Every replica is up" : describeReplicas(returned, "back")}, but ${amount} searches fail.`,
+    sentence: `${restartedIds === undefined ? "Every replica is up" : describeReplicas(restartedIds, "back")}, but ${amount} searches fail.`,
     reason: explainLoad(load) ?? "In the last few seconds, clients sent more searches than were answered in time.",
     ...(isMetastable && { note: "An overload that sustains itself is called a metastable failure." }),
   };
 }
 
-/** `stopped` are the replicas that are down or paused now, which the samples show up to a second later. */
+/** `stoppedIds` are the replicas that are down or paused now, which the samples show up to a second later. */
 export function narrateOverload(
   history: LoadHistory,
-  stopped: readonly ReplicaId[],
-  paused: readonly ReplicaId[] = [],
+  stoppedIds: readonly ReplicaId[],
+  pausedIds: readonly ReplicaId[] = [],
 ): OverloadNarration {
   const load = measureRecentLoad(history);
-  const isShort = history.samples.length >= RECENT_SECONDS && load.answered < Math.floor(load.requests * HEALTHY_SHARE);
-  const isFailing = load.abandoned > 0 || isShort;
+  const isFallingBehind =
+    history.samples.length >= RECENT_SECONDS && load.answered < Math.floor(load.requests * HEALTHY_ANSWER_FRACTION);
+  const isFailing = load.abandoned > 0 || isFallingBehind;
   const isLimited = hasCapacityLimit(history);
   // Whether the capacity is limited is known only from the first sample on.
-  if (stopped.length > 0 && history.samples.length > 0) {
+  if (stoppedIds.length > 0 && history.samples.length > 0) {
     return {
       phase: isLimited ? "outage" : "unlimited",
-      sentence: `${describeOutage(stopped, paused)}${isFailing ? ", and searches are failing" : ""}.`,
+      sentence: `${describeOutage(stoppedIds, pausedIds)}${isFailing ? ", and searches are failing" : ""}.`,
       reason:
         isLimited || load.capacity === 0
           ? (explainLoad(load) ?? "The cluster has less capacity for the same load.")
@@ -108,13 +109,13 @@ export function narrateOverload(
       sentence: isFailing ? "Searches fail, but not because of the load." : "This cluster has no capacity limit.",
       reason: NO_LIMIT,
     };
-  const returned = history.samples.findLast((sample) => sample.stopped.length > 0)?.stopped;
-  if (isFailing) return narrateFailure(load, returned);
+  const restartedIds = history.samples.findLast((sample) => sample.stopped.length > 0)?.stopped;
+  if (isFailing) return narrateFailure(load, restartedIds);
   const reason =
     explainLoad(load) ?? "The load is within capacity, so searches are answered before their clients give up.";
-  return returned === undefined
+  return restartedIds === undefined
     ? { phase: "calm", sentence: "The replicas keep up with the load.", reason }
-    : { phase: "recovered", sentence: `${describeReplicas(returned, "back")}, and searches succeed.`, reason };
+    : { phase: "recovered", sentence: `${describeReplicas(restartedIds, "back")}, and searches succeed.`, reason };
 }
 
 /** Warns while `maxOpen` sheds load, because the chart then understates the demand. */

@@ -37,20 +37,20 @@ export function findBackloggedWrite(context: StoryContext, replica: ReplicaSumma
 /** The story after the user has restored the speed of a replica that had fallen behind. */
 export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   const { past, health, facts } = context;
-  const done = past.done.at(-1);
-  if (done?.command.kind !== "slow" || !done.isOwn) return undefined;
-  const { replicaId } = done.command;
-  const replica = health.alive.find((one) => one.replicaId === replicaId);
-  const elapsed = facts.virtualNow - done.event.at;
+  const lastCommand = past.done.at(-1);
+  if (lastCommand?.command.kind !== "slow" || !lastCommand.isOwn) return undefined;
+  const { replicaId } = lastCommand.command;
+  const replica = health.alive.find((candidate) => candidate.replicaId === replicaId);
+  const elapsed = facts.virtualNow - lastCommand.event.at;
   if (replica === undefined || isSlow(replica) || elapsed > CAUGHT_UP_STORY_TIME) return undefined;
-  const lag = facts.lanes.samples.findLast(({ at }) => at < done.event.at)?.lag[slotOf(replicaId)] ?? 0;
+  const lag = facts.lanes.samples.findLast(({ at }) => at < lastCommand.event.at)?.lag[slotOf(replicaId)] ?? 0;
   if (lag < NOTICEABLE_LAG) return undefined;
-  const who = nameOf(replicaId);
-  const reason = `${who} was about ${formatDuration(micros(lag))} behind when its speed was restored.`;
+  const replicaName = nameOf(replicaId);
+  const reason = `${replicaName} was about ${formatDuration(micros(lag))} behind when its speed was restored.`;
   if (hasBacklog(context, replica)) {
     return {
       about: replicaId,
-      sentence: `${who} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
+      sentence: `${replicaName} is at normal speed ${elapsed < MAX_CATCH_UP_TIME ? "and catching up" : "but still behind"}.`,
       reason,
       ...suggestWaiting(context, "How long does catching up take?", "Watch its queue."),
     };
@@ -58,7 +58,7 @@ export function narrateRestoredSpeed(context: StoryContext): Story | undefined {
   const target = (health.leaders[0] ?? replica).replicaId;
   return {
     about: replicaId,
-    sentence: `${who} is at normal speed and has caught up.`,
+    sentence: `${replicaName} is at normal speed and has caught up.`,
     reason,
     question: "What if the network fails instead?",
     step: createIsolateButton(target, facts.clients),

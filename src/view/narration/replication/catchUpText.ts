@@ -19,8 +19,10 @@ export function isLagging({ config }: StoryContext, leader: ReplicaSummary, foll
 
 /** Returns undefined if every follower keeps up. */
 export function describeLaggingFollowers(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const lagging = context.health.alive.filter((one) => isLagging(context, leader, one));
-  return lagging.length === 0 ? undefined : `${formatReplicaNames(lagging)} ${isOrAre(lagging)} behind the leader.`;
+  const laggingReplicas = context.health.alive.filter((replica) => isLagging(context, leader, replica));
+  return laggingReplicas.length === 0
+    ? undefined
+    : `${formatReplicaNames(laggingReplicas)} ${isOrAre(laggingReplicas)} behind the leader.`;
 }
 
 /** A restarted follower has caught up once it has every entry from before `restartedAt`. */
@@ -30,9 +32,11 @@ export function describeRestartedFollower(
   follower: ReplicaSummary,
   restartedAt: Micros,
 ): string {
-  const who = shownName(follower.replicaId);
+  const replicaName = shownName(follower.replicaId);
   const uptime = between(restartedAt, context.facts.virtualNow);
   const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(context, leader, follower);
-  if (!isBehind) return `${who} is back and has caught up.`;
-  return uptime < MAX_CATCH_UP_TIME ? `${who} is back and catching up.` : `${who} is back but behind the leader.`;
+  if (!isBehind) return `${replicaName} is back and has caught up.`;
+  return uptime < MAX_CATCH_UP_TIME
+    ? `${replicaName} is back and catching up.`
+    : `${replicaName} is back but behind the leader.`;
 }

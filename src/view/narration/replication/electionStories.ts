@@ -32,36 +32,37 @@ function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" |
       reason: "It is either paused, or corrupted with no replica to repair it.",
     };
   }
-  const needs = describeVotesNeeded(health);
+  const votesNeededText = describeVotesNeeded(health);
   if (!hasElectionQuorum(health, alive)) {
     return {
       sentence: `Writes have stopped: ${spellNumber(dead.length)} of ${spellNumber(total)} replicas ${isOrAre(dead)} down.`,
-      reason: `${needs}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
+      reason: `${votesNeededText}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
     };
   }
   const voters = alive.filter(canVote);
   if (!hasElectionQuorum(health, voters)) {
-    const silent = health.facts.replicas.filter((replica) => !voters.includes(replica));
+    const silentReplicas = health.facts.replicas.filter((replica) => !voters.includes(replica));
     return {
       sentence: pickFittingHeadline(
-        `Writes have stopped: ${formatReplicaNames(silent)} cannot vote.`,
-        `Writes have stopped: ${spellNumber(silent.length)} replicas cannot vote.`,
+        `Writes have stopped: ${formatReplicaNames(silentReplicas)} cannot vote.`,
+        `Writes have stopped: ${spellNumber(silentReplicas.length)} replicas cannot vote.`,
       ),
-      reason: `${needs}. Replicas that are down, paused or corrupted cannot vote.`,
+      reason: `${votesNeededText}. Replicas that are down, paused or corrupted cannot vote.`,
     };
   }
-  return { sentence: "Writes have stopped: no side has a majority.", reason: `${needs}, all on one side.` };
+  return { sentence: "Writes have stopped: no side has a majority.", reason: `${votesNeededText}, all on one side.` };
 }
 
 export function describeCandidates({ health }: StoryContext): string {
   const candidates = health.candidates.filter((candidate) => canWinElection(health, candidate));
-  const [front] = candidates;
-  if (front === undefined) return "Writes must wait for a new leader.";
-  const rivals = candidates.filter(({ term }) => term === front.term);
-  if (rivals.length > 1) return `${formatReplicaNames(rivals)} are competing for votes. The vote may be split.`;
-  if (front.role === "preCandidate")
-    return `${formatReplicaNames([front])} is checking whether it could win (pre-vote).`;
-  return `${formatReplicaNames([front])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.total)} votes.`;
+  const [leadingCandidate] = candidates;
+  if (leadingCandidate === undefined) return "Writes must wait for a new leader.";
+  const rivalCandidates = candidates.filter(({ term }) => term === leadingCandidate.term);
+  if (rivalCandidates.length > 1)
+    return `${formatReplicaNames(rivalCandidates)} are competing for votes. The vote may be split.`;
+  if (leadingCandidate.role === "preCandidate")
+    return `${formatReplicaNames([leadingCandidate])} is checking whether it could win (pre-vote).`;
+  return `${formatReplicaNames([leadingCandidate])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.total)} votes.`;
 }
 
 function narrateElection(context: StoryContext): Story {
@@ -74,20 +75,22 @@ function narrateElection(context: StoryContext): Story {
       ...suggestWaiting(context, "Does it need any other votes?", "Watch the election."),
     };
   }
-  const former = context.facts.lanes.leaderships.at(-1)?.replicaId;
-  const isRemoved = former !== undefined && context.health.facts.replicas.every((one) => one.replicaId !== former);
+  const formerLeaderId = context.facts.lanes.leaderships.at(-1)?.replicaId;
+  const isRemoved =
+    formerLeaderId !== undefined &&
+    context.health.facts.replicas.every((replica) => replica.replicaId !== formerLeaderId);
   const reelection = isRemoved
-    ? `The leader ${nameOf(former)} was removed. The followers hold an election.`
+    ? `The leader ${nameOf(formerLeaderId)} was removed. The followers hold an election.`
     : "The replicas are electing a new leader.";
   const splitVotes = explainSplitVotes(context);
-  const choosing = isFirst ? "The replicas are electing their first leader." : reelection;
+  const electionText = isFirst ? "The replicas are electing their first leader." : reelection;
   return {
     sentence:
       dead.length === 0
-        ? choosing
+        ? electionText
         : pickFittingHeadline(
             `${formatReplicaNames(dead)} ${isOrAre(dead)} down. The followers hold an election.`,
-            choosing,
+            electionText,
           ),
     ...(explainSlowVotes(context) ?? {
       reason: describeCandidates(context),

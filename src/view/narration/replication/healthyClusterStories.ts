@@ -39,14 +39,14 @@ export function suggestIsolatingLeader(
   { replicaId }: ReplicaSummary,
   question: string,
 ): StorySuggestion {
-  const shops = getClientsToIsolate(replicaId, facts.clients);
+  const clientsToIsolate = getClientsToIsolate(replicaId, facts.clients);
   return {
     about: replicaId,
     question,
     step: createIsolateButton(replicaId, facts.clients),
-    ...(shops.length === 0
+    ...(clientsToIsolate.length === 0
       ? {}
-      : { note: `${formatClientsByReplica(shops, facts.clients)} will be isolated with it.` }),
+      : { note: `${formatClientsByReplica(clientsToIsolate, facts.clients)} will be isolated with it.` }),
   };
 }
 
@@ -98,28 +98,33 @@ function nameRegion(name: string): string {
 /** Names the region that writes wait for, and offers to isolate it. */
 function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId }: ReplicaSummary): Story | undefined {
   const regionOf = (id: number | undefined) =>
-    config.regions.find(({ replicas }) => replicas.some((one) => one === id));
+    config.regions.find(({ replicas }) => replicas.some((replica) => replica === id));
   const last = votersByDistance(run, replicaId, facts.group?.members.voters)[replicasToAcknowledge(config) - 1];
-  const [home, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
-  if (replicasToAcknowledge(config) < 2 || home === undefined || awaitedRegion === undefined || last === undefined)
+  const [leaderRegion, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
+  if (
+    replicasToAcknowledge(config) < 2 ||
+    leaderRegion === undefined ||
+    awaitedRegion === undefined ||
+    last === undefined
+  )
     return undefined;
   if (hasExecuted(past, isPartitionCommand)) return undefined;
-  const who = nameOf(replicaId);
-  const isNear = awaitedRegion === home;
-  const wait = formatLatency(roundTrip(run.network, replicaId, last));
+  const replicaName = nameOf(replicaId);
+  const isNear = awaitedRegion === leaderRegion;
+  const roundTripText = formatLatency(roundTrip(run.network, replicaId, last));
   return {
     sentence: isNear
       ? pickFittingHeadline(
-          `${who} is the leader in ${nameRegion(home.name)}. Its quorum is nearby.`,
-          `${who} is the leader. Its quorum is nearby.`,
+          `${replicaName} is the leader in ${nameRegion(leaderRegion.name)}. Its quorum is nearby.`,
+          `${replicaName} is the leader. Its quorum is nearby.`,
         )
       : pickFittingHeadline(
-          `Every write waits ${wait} for ${nameRegion(awaitedRegion.name)}.`,
-          `Every write waits ${wait} for a distant region.`,
+          `Every write waits ${roundTripText} for ${nameRegion(awaitedRegion.name)}.`,
+          `Every write waits ${roundTripText} for a distant region.`,
         ),
     reason: isNear
       ? capitalize(`${formatReplicaCount(replicasToAcknowledge(config))} are enough, and they are in one region.`)
-      : `${who} needs a replica outside its own region to reach a quorum.`,
+      : `${replicaName} needs a replica outside its own region to reach a quorum.`,
     question: "What if that region is isolated?",
     step: createIsolateRegionButton(awaitedRegion, facts.clients),
   };
@@ -137,8 +142,8 @@ function narrateSingleReplica({ replicaId }: ReplicaSummary): Story {
 /** The story when the leader acknowledges writes alone, which is fast but can lose them. */
 function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Story {
   const { losses, config } = context;
-  const who = nameOf(leader.replicaId);
-  const sentence = `${who} now acknowledges writes immediately.`;
+  const leaderName = nameOf(leader.replicaId);
+  const sentence = `${leaderName} now acknowledges writes immediately.`;
   if (losses.total > 0) {
     return {
       sentence,
@@ -159,22 +164,22 @@ function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Sto
 }
 
 function narrateSynchronous({ health, config, past }: StoryContext, leader: ReplicaSummary): Story {
-  const other = health.alive.find((replica) => replica !== leader);
+  const follower = health.alive.find((replica) => replica !== leader);
   const hasKilled = hasExecuted(past, ({ kind }) => kind === "crash");
   return {
     sentence: `Every write waits for all ${formatReplicaCount(health.total)}.`,
     reason: "The slowest replica determines how long a client waits.",
-    ...(hasKilled || other === undefined
+    ...(hasKilled || follower === undefined
       ? { question: "What if a majority were enough?", step: createMajorityQuorumButton(config) }
-      : { question: "What if one of them dies?", step: createKillButton(other.replicaId) }),
+      : { question: "What if one of them dies?", step: createKillButton(follower.replicaId) }),
   };
 }
 
 /** Suggests the first experiment of the guided tour that the user has not tried. */
 function suggestExperiment(context: StoryContext, leader: ReplicaSummary): StorySuggestion & Pick<Story, "reason"> {
   const { past, config } = context;
-  const who = nameOf(leader.replicaId);
-  const reason = `${who} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
+  const leaderName = nameOf(leader.replicaId);
+  const reason = `${leaderName} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
   if (!hasExecuted(past, ({ kind }) => kind === "crash")) {
     return {
       reason: past.done.length === 0 ? "They run in this page. You can break them." : reason,
@@ -187,9 +192,9 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
     return { about: leader.replicaId, reason, question: "What if it didn't?", step };
   }
   if (!hasExecuted(past, isPartitionCommand))
-    return { reason, ...suggestIsolatingLeader(context, leader, `What if ${who} is isolated?`) };
+    return { reason, ...suggestIsolatingLeader(context, leader, `What if ${leaderName} is isolated?`) };
   return {
-    reason: `Only ${who} accepts writes. The followers copy its log.`,
+    reason: `Only ${leaderName} accepts writes. The followers copy its log.`,
     question: "What if every replica accepted writes?",
     step: createLeaderlessButton(),
   };
@@ -198,16 +203,19 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
 export function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
   const { past, losses, config, facts, health } = context;
-  const done = past.done.at(-1);
-  if (done === undefined) return undefined;
-  const last = done.command;
+  const lastCommand = past.done.at(-1);
+  if (lastCommand === undefined) return undefined;
+  const last = lastCommand.command;
   if (last.kind === "setMode" || last.kind === "setQuorum") {
     return `A write now needs ${formatReplicaCount(replicasToAcknowledge(config))}.`;
   }
   if (last.kind === "restart") {
-    const restarted = health.alive.find(({ replicaId }) => replicaId === last.replicaId);
-    if (restarted !== leader) return restarted && describeRestartedFollower(context, leader, restarted, done.event.at);
-    const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === leader.replicaId && one.term < leader.term);
+    const restartedReplica = health.alive.find(({ replicaId }) => replicaId === last.replicaId);
+    if (restartedReplica !== leader)
+      return restartedReplica && describeRestartedFollower(context, leader, restartedReplica, lastCommand.event.at);
+    const hasLed = facts.lanes.leaderships.some(
+      (leadership) => leadership.replicaId === leader.replicaId && leadership.term < leader.term,
+    );
     return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
   }
   return last.kind === "heal" && losses.total === 0 ? "The partition has healed. Nothing was lost." : undefined;
@@ -226,11 +234,11 @@ function suggestOtherMode({ config, facts }: StoryContext): StorySuggestion {
 /** Sums up a fault that has just ended, or says which earlier mode lost the writes that the counters show. */
 function narrateOutcome(context: StoryContext, leader: ReplicaSummary, sentence: string): Story | undefined {
   const { facts, losses, config } = context;
-  const compared = compareModesAfterRepair(context);
-  if (compared !== undefined) return { ...compared, ...suggestOtherMode(context) };
+  const modeComparison = compareModesAfterRepair(context);
+  if (modeComparison !== undefined) return { ...modeComparison, ...suggestOtherMode(context) };
   const tryIsolating = suggestIsolatingLeader(context, leader, `What if ${nameOf(leader.replicaId)} is isolated?`);
-  const earlier = attributeLosses(facts, "lost") === undefined ? undefined : compareModes(facts);
-  if (earlier !== undefined) return { sentence, reason: earlier.reason, ...tryIsolating };
+  const earlierComparison = attributeLosses(facts, "lost") === undefined ? undefined : compareModes(facts);
+  if (earlierComparison !== undefined) return { sentence, reason: earlierComparison.reason, ...tryIsolating };
   const reason = explainTermJump(context);
   if (reason === undefined) return undefined;
   return {
@@ -249,13 +257,13 @@ export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSumm
     describeLastChange(context, leader) ??
     describeLaggingFollowers(context, leader) ??
     capitalize(`${formatReplicaCount(total)} hold the same vectors.`);
-  const special =
+  const specialStory =
     narrateAutomaticFaults(context, sentence) ??
     narrateMixedEmbeddings(context) ??
     narrateLastFault(context, leader) ??
     narrateOutcome(context, leader, sentence) ??
     (losses.total === 0 ? narrateRegions(context, leader) : undefined);
-  if (special !== undefined) return special;
+  if (specialStory !== undefined) return specialStory;
   if (acknowledgesAtOnce(config)) return narrateAsynchronous(context, leader);
   if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(context, leader);
   return { sentence, ...suggestExperiment(context, leader) };

@@ -41,39 +41,44 @@ function narrateLeadershipTransfer(context: StoryContext, { replicaId }: Replica
 
 function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Story {
   const { health } = context;
-  const about = leader.replicaId;
-  if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(context, leader) };
-  const reached = findReachableReplicas(health, leader);
-  const isCutOff = !hasElectionQuorum(health, reached) && reached.length < health.alive.length;
-  const explains = canAcknowledgeWrites(health, leader) ? "someFailures" : "writeOutage";
-  if (isCutOff)
-    return { about, explains, ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)) };
-  const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(health, one);
+  const subjectId = leader.replicaId;
+  if (!isResponsive(leader))
+    return { about: subjectId, explains: "writeOutage", ...narratePausedLeader(context, leader) };
+  const reachableReplicas = findReachableReplicas(health, leader);
+  const isIsolated = !hasElectionQuorum(health, reachableReplicas) && reachableReplicas.length < health.alive.length;
+  const explainedFailures = canAcknowledgeWrites(health, leader) ? "someFailures" : "writeOutage";
+  if (isIsolated)
+    return {
+      about: subjectId,
+      explains: explainedFailures,
+      ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)),
+    };
+  const isChallenger = (replica: ReplicaSummary) => replica.term > leader.term && canWinElection(health, replica);
   if (health.candidates.some(isChallenger)) return narrateChallengedLeader(context, leader);
-  const told = narrateRejectedWrite(context) ?? narrateLossInSearch(context);
-  if (told !== undefined) return told;
-  const far = narrateDistantReplicas(context, leader);
-  if (far !== undefined && wasReplicaJustMoved(context)) return far;
-  const lost = canAcknowledgeWrites(health, leader) ? narrateLostWrites(context, leader) : undefined;
+  const requestStory = narrateRejectedWrite(context) ?? narrateLossInSearch(context);
+  if (requestStory !== undefined) return requestStory;
+  const distanceStory = narrateDistantReplicas(context, leader);
+  if (distanceStory !== undefined && wasReplicaJustMoved(context)) return distanceStory;
+  const lostWritesStory = canAcknowledgeWrites(health, leader) ? narrateLostWrites(context, leader) : undefined;
   return (
-    lost ??
+    lostWritesStory ??
     narrateUnavailableReplicas(context, leader) ??
     narrateRestore(context) ??
     narrateBulkDelete(context) ??
     narrateMissedOwnWrite(context) ??
     narrateIndexRebuild(context) ??
     narrateSlowdown(context, leader) ??
-    far ??
+    distanceStory ??
     narrateHealthyCluster(context, leader)
   );
 }
 
 export function narrateLeaderBasedCluster(context: StoryContext): Story {
-  const [leader, next, ...others] = context.health.leaders;
+  const [leader, next, ...otherLeaders] = context.health.leaders;
   if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(context) };
   if (leader.handsOverTo !== undefined && isResponsive(leader))
     return narrateLeadershipTransfer(context, leader, leader.handsOverTo);
   return next === undefined
     ? narrateSingleLeader(context, leader)
-    : narrateMultipleLeaders(context, leader, [next, ...others]);
+    : narrateMultipleLeaders(context, leader, [next, ...otherLeaders]);
 }

@@ -5,10 +5,14 @@ import { formatCount, formatList } from "../../store/format.ts";
  * hidden.
  */
 export function describeOmittedEntries(indices: readonly number[]): string {
-  const spans = indices.flatMap((index, at) => {
-    const before = indices[at - 1] ?? index - 1;
-    if (index === before + 1) return [];
-    return [index === before + 2 ? formatCount(index - 1) : `${formatCount(before + 1)} to ${formatCount(index - 1)}`];
+  const spans = indices.flatMap((index, position) => {
+    const previousIndex = indices[position - 1] ?? index - 1;
+    if (index === previousIndex + 1) return [];
+    return [
+      index === previousIndex + 2
+        ? formatCount(index - 1)
+        : `${formatCount(previousIndex + 1)} to ${formatCount(index - 1)}`,
+    ];
   });
   if (spans.length === 0) return "";
   return `${spans.length === 1 && !spans[0]?.includes(" ") ? "entry" : "entries"} ${formatList(spans)}`;

@@ -16,8 +16,8 @@ export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "
 /** Says how many replicas have a write when it is acknowledged, and the mode's trade-off. */
 export function describeReplicationMode(kind: ReplicationMode, cluster: ClusterConfig): string {
   const { replicaCount: total, writeQuorum } = cluster;
-  const inMode = { ...cluster, mode: kind };
-  if (hasController(inMode)) return describeInSyncSet(inMode);
+  const configInMode = { ...cluster, mode: kind };
+  if (hasController(configInMode)) return describeInSyncSet(configInMode);
   switch (kind) {
     case "asynchronous":
       return "Waits for the leader only. Fast, but can lose acknowledged writes.";
@@ -32,12 +32,12 @@ export function describeReplicationMode(kind: ReplicationMode, cluster: ClusterC
   }
 }
 
-function describeQuorum(total: number, copies: number): string {
-  const where = `Waits for ${copies} of ${total}.`;
-  if (copies < countVotesToElect(total)) return `${where} Without a majority, it can lose acknowledged writes.`;
-  const spare = total - copies;
-  if (spare === 0) return `${where} One failure stops all writes.`;
-  return `${where} Tolerates ${spellQuantity(spare, "failure")}.`;
+function describeQuorum(total: number, quorumSize: number): string {
+  const waitText = `Waits for ${quorumSize} of ${total}.`;
+  if (quorumSize < countVotesToElect(total)) return `${waitText} Without a majority, it can lose acknowledged writes.`;
+  const tolerableFailures = total - quorumSize;
+  if (tolerableFailures === 0) return `${waitText} One failure stops all writes.`;
+  return `${waitText} Tolerates ${spellQuantity(tolerableFailures, "failure")}.`;
 }
 
 function describeInSyncSet(cluster: ClusterConfig): string {
@@ -45,11 +45,11 @@ function describeInSyncSet(cluster: ClusterConfig): string {
   const total = cluster.replicaCount;
   const isSafe = keepsWritesOnFailover(cluster);
   const members = cluster.mode === "synchronous" ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
-  const waits = `Waits for ${size === 1 ? "the leader only" : members}.`;
-  if (minimum === total) return `${waits} One failure stops all writes.`;
+  const waitText = `Waits for ${size === 1 ? "the leader only" : members}.`;
+  if (minimum === total) return `${waitText} One failure stops all writes.`;
   if (mayDropFollowers(cluster) && !allowsUncleanElection(cluster))
-    return `${waits} Isolating ${minimum === 1 ? "the leader" : `${minimum} together`} can lose writes.`;
-  if (!isSafe) return `${waits} A failover can lose acknowledged writes.`;
-  if (size === 1) return `${waits} No follower takes over automatically.`;
-  return `${waits} ${minimum === size ? "Failed members are replaced" : `The set can shrink to ${minimum}`}.`;
+    return `${waitText} Isolating ${minimum === 1 ? "the leader" : `${minimum} together`} can lose writes.`;
+  if (!isSafe) return `${waitText} A failover can lose acknowledged writes.`;
+  if (size === 1) return `${waitText} No follower takes over automatically.`;
+  return `${waitText} ${minimum === size ? "Failed members are replaced" : `The set can shrink to ${minimum}`}.`;
 }

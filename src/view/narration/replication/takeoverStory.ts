@@ -12,15 +12,15 @@ export function narrateTakeover({ health, facts }: StoryContext): Story | undefi
   if (leader?.takeover === undefined || !isResponsive(leader)) return undefined;
   if (leader.term < (facts.controller?.assignment.term ?? 0)) return undefined;
   const { since, until, predecessor } = leader.takeover;
-  const who = nameOf(leader.replicaId);
+  const leaderName = nameOf(leader.replicaId);
   return {
     about: leader.replicaId,
     explains: "writeOutage",
-    sentence: `The new leader ${who} does not accept writes yet.`,
+    sentence: `The new leader ${leaderName} does not accept writes yet.`,
     reason:
       predecessor === undefined
-        ? `The controller has appointed ${who}, but its promotion takes ${formatDuration(between(since, until))}.`
-        : `${who} won the election, but first waits for its silent predecessor ${nameOf(predecessor)} to time out.`,
+        ? `The controller has appointed ${leaderName}, but its promotion takes ${formatDuration(between(since, until))}.`
+        : `${leaderName} won the election, but first waits for its silent predecessor ${nameOf(predecessor)} to time out.`,
     question: "What happens when the time is up?",
     step: createSkipButton({ endsAt: until }, facts.virtualNow),
   };

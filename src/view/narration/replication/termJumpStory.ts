@@ -19,12 +19,14 @@ export function explainTermJump(context: StoryContext): string | undefined {
 
 /** An old leader adopts the term of the majority, which may have needed several elections. */
 function explainMissedElections({ facts }: StoryContext, { at }: ClusterEvent): string | undefined {
-  const rivals = facts.lanes.leaderships.filter(({ from, to }) => from <= at && (to === undefined || to > at));
-  const [old, next] = [rivals[0], rivals.at(-1)];
-  if (old === undefined || next === undefined || next.term <= old.term + 1) return undefined;
-  if (!facts.replicas.some(({ replicaId, term }) => replicaId === old.replicaId && term === next.term))
+  const overlappingLeaderships = facts.lanes.leaderships.filter(
+    ({ from, to }) => from <= at && (to === undefined || to > at),
+  );
+  const [previous, next] = [overlappingLeaderships[0], overlappingLeaderships.at(-1)];
+  if (previous === undefined || next === undefined || next.term <= previous.term + 1) return undefined;
+  if (!facts.replicas.some(({ replicaId, term }) => replicaId === previous.replicaId && term === next.term))
     return undefined;
-  return `${shownName(old.replicaId)} jumped from term ${old.term} to ${next.term}, because it missed ${spellQuantity(next.term - old.term, "election")}, each with a new term.`;
+  return `${shownName(previous.replicaId)} jumped from term ${previous.term} to ${next.term}, because it missed ${spellQuantity(next.term - previous.term, "election")}, each with a new term.`;
 }
 
 /** Replicas without a majority keep starting elections, and the others adopt their term. */
@@ -33,29 +35,29 @@ function explainFailedElections(
   { at, sequence }: ClusterEvent,
 ): string | undefined {
   const { leaderships } = facts.lanes;
-  const former = leaderships.findLast(({ from }) => from <= at)?.term;
-  if (former === undefined) return undefined;
+  const formerTerm = leaderships.findLast(({ from }) => from <= at)?.term;
+  if (formerTerm === undefined) return undefined;
   const firstAttempts = new Map<ReplicaId, number>();
-  let highest: number = former;
+  let highest: number = formerTerm;
   for (const event of past.events) {
     if (event.sequence > sequence || event.source !== "replica" || event.fact.kind !== "electionStarted") continue;
-    if (event.fact.preVote || event.fact.term <= former) continue;
+    if (event.fact.preVote || event.fact.term <= formerTerm) continue;
     if (!firstAttempts.has(event.replicaId)) firstAttempts.set(event.replicaId, event.fact.term);
     highest = Math.max(highest, event.fact.term);
   }
   // One failed election is ordinary, and the jump has happened only once every replica has heard of it.
-  if (highest <= former + 1 || health.alive.length === 0 || health.alive.some(({ term }) => term < highest))
+  if (highest <= formerTerm + 1 || health.alive.length === 0 || health.alive.some(({ term }) => term < highest))
     return undefined;
-  const next = leaderships.find(({ from, term }) => term > former && from <= facts.virtualNow)?.term;
-  const reached = next ?? Math.max(...health.alive.map(({ term }) => term));
+  const next = leaderships.find(({ from, term }) => term > formerTerm && from <= facts.virtualNow)?.term;
+  const reachedTerm = next ?? Math.max(...health.alive.map(({ term }) => term));
   // The election in the last term may yet be won.
-  const candidates = [...firstAttempts].flatMap(([id, term]) => (term < reached ? id : []));
-  if (reached < highest || candidates.length === 0) return undefined;
-  const who =
+  const candidates = [...firstAttempts].flatMap(([id, term]) => (term < reachedTerm ? id : []));
+  if (reachedTerm < highest || candidates.length === 0) return undefined;
+  const subject =
     candidates.length > MAX_NAMED_CANDIDATES
       ? formatReplicaCount(candidates.length)
       : formatNames(candidates.sort((a, b) => a - b));
-  return `The term jumped from ${former} to ${reached}: each election that ${who} failed to win raised it by one.`;
+  return `The term jumped from ${formerTerm} to ${reachedTerm}: each election that ${subject} failed to win raised it by one.`;
 }
 
 /** Adds the explanation as a note to a story that does not give it as its reason. */

@@ -22,9 +22,10 @@ function isOverloaded(
   { replicaId, inboxDepth, indexRebuild, conditions: { slowFactor } }: ReplicaSummary,
 ): boolean {
   const search = searchTime(cluster, replicaId, workload.k, indexRebuild !== undefined);
-  const wait = inboxDepth * slowFactor * (cluster.processingCost + search);
+  const queueDelay = inboxDepth * slowFactor * (cluster.processingCost + search);
   return (
-    wait >= CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
+    queueDelay >=
+    CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
   );
 }
 
@@ -38,13 +39,13 @@ export function assessClientExperience(
     now: facts.virtualNow,
     changedAt: past.done.at(-1)?.event.at ?? ZERO,
     groups: [health],
-    hosts: health.alive.filter(isResponsive).map((one) => ({
-      id: one.replicaId,
-      name: shownName(one.replicaId),
-      conditions: one.conditions,
-      isOverloaded: isOverloaded(run, one),
+    hosts: health.alive.filter(isResponsive).map((replica) => ({
+      id: replica.replicaId,
+      name: shownName(replica.replicaId),
+      conditions: replica.conditions,
+      isOverloaded: isOverloaded(run, replica),
     })),
-    recovery: suggestFix(health, (after) => findWritableReplicas(after, "now").length > 0)?.step,
+    recovery: suggestFix(health, (healthAfter) => findWritableReplicas(healthAfter, "now").length > 0)?.step,
     showQueues: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
   };
 }

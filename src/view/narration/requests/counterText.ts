@@ -28,8 +28,8 @@ export function describeFailures(counts: FailureCounts): string | undefined {
 
 export function describeFailedWrites(state: RunWithHistory & Pick<RunState, "requests">): string | undefined {
   const failures = describeFailures(selectWriteFailures(state));
-  const omitted = formatList(selectDrillResult(state)?.isolatedClients ?? []);
-  return failures && `${failures}${omitted && ` The drill leaves out ${omitted}.`}`;
+  const omittedNames = formatList(selectDrillResult(state)?.isolatedClients ?? []);
+  return failures && `${failures}${omittedNames && ` The drill leaves out ${omittedNames}.`}`;
 }
 
 const FAILURE_WORDS: Readonly<Record<FailureStep, string>> = {
@@ -62,12 +62,12 @@ export function describeFailedQueries(
 }
 
 export function explainLateLosses({ requests }: Pick<RunState, "requests">): string | undefined {
-  const late = requests?.lostAfterTimeout ?? 0;
-  if (late === 0) return undefined;
-  return `${plural(late, "lost write was", "lost writes were")} acknowledged only after the timeout, when a real client would have stopped listening.`;
+  const lostAfterTimeout = requests?.lostAfterTimeout ?? 0;
+  if (lostAfterTimeout === 0) return undefined;
+  return `${plural(lostAfterTimeout, "lost write was", "lost writes were")} acknowledged only after the timeout, when a real client would have stopped listening.`;
 }
 
 export function describeRecoveredWrites({ counters }: Pick<RunState, "counters">): string | undefined {
-  const recovered = counters?.writesRecovered;
-  return recovered === undefined ? undefined : `A restore has recovered ${plural(recovered, "lost write")}.`;
+  const recoveredCount = counters?.writesRecovered;
+  return recoveredCount === undefined ? undefined : `A restore has recovered ${plural(recoveredCount, "lost write")}.`;
 }

@@ -43,9 +43,11 @@ function assessRequests(experience: ClientExperience, kind: RequestKind): Failin
   if (!isRecent && now - lastFailedAt >= BOTTLENECK_SPAN) return undefined;
   const cause = findFailureCause(experience, kind);
   const isBottleneck = cause?.kind === "bottleneck";
-  const isAftermath = lastFailedAt - Math.max(changedAt, reactedAt) <= measureAftermath(experience, kind);
-  if (isAftermath && (cause === undefined || cause.isUncertain)) return undefined;
-  const isOngoing = isAftermath ? failingClients.length > 0 || (isRecent && isBottleneck) : isRecent || isBottleneck;
+  const isAftermathOfChange = lastFailedAt - Math.max(changedAt, reactedAt) <= measureAftermath(experience, kind);
+  if (isAftermathOfChange && (cause === undefined || cause.isUncertain)) return undefined;
+  const isOngoing = isAftermathOfChange
+    ? failingClients.length > 0 || (isRecent && isBottleneck)
+    : isRecent || isBottleneck;
   if (!isOngoing) return undefined;
   // With a quorum, a few seconds without a success may be chance.
   const span = cause?.kind === "noQuorum" ? RECENT_SPAN : BOTTLENECK_SPAN;
@@ -65,9 +67,9 @@ function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): 
 function narrateFailures({ run, recovery }: ClientExperience, failures: readonly FailingRequests[]): Story {
   const total = failures.filter(({ isTotal }) => isTotal);
   // A list of the kinds that fail occasionally would keep changing.
-  const worst = total.length > 0 ? total : failures.slice(0, 1);
-  const kinds = formatList(worst.map(({ kind }) => kind));
-  const cause = worst.find((one) => one.cause !== undefined)?.cause;
+  const worstFailures = total.length > 0 ? total : failures.slice(0, 1);
+  const kinds = formatList(worstFailures.map(({ kind }) => kind));
+  const cause = worstFailures.find((requests) => requests.cause !== undefined)?.cause;
   const symptom =
     recovery === undefined
       ? `They get no answer within ${formatDuration(run.workload.clientTimeout)}, are refused, or are skipped because too many are open.`
@@ -87,17 +89,18 @@ function narrateFailures({ run, recovery }: ClientExperience, failures: readonly
 /** Returns `story` unless requests are failing that it does not explain. */
 export function putFailingClientsFirst(story: Story, experience: ClientExperience): Story {
   const failures = REQUEST_KINDS.flatMap((kind) => assessRequests(experience, kind) ?? []);
-  const unexplained = failures.filter((one) => !isExplained(story, one));
+  const unexplainedFailures = failures.filter((failure) => !isExplained(story, failure));
   const hasStoppedWrites =
-    story.explains === "writeOutage" && failures.some((one) => one.kind === "writes" && isExplained(story, one));
-  if (unexplained.length === 0 || hasStoppedWrites) return story;
-  const failing = narrateFailures(experience, unexplained);
-  if (story.backlog !== undefined && unexplained.every(({ isTotal, cause }) => !isTotal && cause?.isSlowHost)) {
-    const sentence = pickFittingHeadline(`${story.backlog} ${failing.sentence}`, failing.sentence);
-    return { ...story, explains: "allFailures", sentence, reason: failing.reason };
+    story.explains === "writeOutage" &&
+    failures.some((failure) => failure.kind === "writes" && isExplained(story, failure));
+  if (unexplainedFailures.length === 0 || hasStoppedWrites) return story;
+  const failureStory = narrateFailures(experience, unexplainedFailures);
+  if (story.backlog !== undefined && unexplainedFailures.every(({ isTotal, cause }) => !isTotal && cause?.isSlowHost)) {
+    const sentence = pickFittingHeadline(`${story.backlog} ${failureStory.sentence}`, failureStory.sentence);
+    return { ...story, explains: "allFailures", sentence, reason: failureStory.reason };
   }
   // The operation in progress may be what the clients suffer from.
   const { more } = story;
   const canCancel = more?.action.kind === "give" && more.action.commands[0].kind === "cancelOrder";
-  return { ...failing, ...(canCancel && { more }) };
+  return { ...failureStory, ...(canCancel && { more }) };
 }

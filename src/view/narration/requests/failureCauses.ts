@@ -55,9 +55,9 @@ export const CRITICAL_DELAY_SHARE = 0.25;
 function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly ReplicaSummary[] {
   if (kind === "writes") return [...findWritableReplicas(group, "now"), ...findWritableReplicas(group, "next")];
   const leaders = [undefined, ...listReplicaIds([...group.leaders, ...findWritableReplicas(group, "next")])];
-  return group.alive.filter(canVote).filter((one) => {
-    const reachable = listReplicaIds(findReachableReplicas(group, one).filter(canVote));
-    return leaders.some((leader) => group.rules.canRead(one.replicaId, reachable, leader));
+  return group.alive.filter(canVote).filter((replica) => {
+    const reachable = listReplicaIds(findReachableReplicas(group, replica).filter(canVote));
+    return leaders.some((leader) => group.rules.canRead(replica.replicaId, reachable, leader));
   });
 }
 
@@ -65,8 +65,8 @@ function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: Req
   const metadata = groups[0]?.facts.metadata;
   if (kind === "writes" && metadata !== undefined && metadata.group.leader === undefined)
     return { kind: "noQuorum", reason: "The replicas refuse them while the metadata has no leader.", step };
-  const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
-  if (serving.some(({ replicas }) => replicas.length === 0))
+  const servingGroups = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
+  if (servingGroups.some(({ replicas }) => replicas.length === 0))
     return {
       kind: "noQuorum",
       reason: hasController(run.cluster)
@@ -74,10 +74,10 @@ function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: Req
         : `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
       step,
     };
-  const isCutOff = serving.some(({ clients, cuts, replicas }) =>
+  const isIsolated = servingGroups.some(({ clients, cuts, replicas }) =>
     clients.some(({ clientId }) => replicas.every(({ replicaId }) => !isConnected(cuts, clientId, replicaId))),
   );
-  return isCutOff
+  return isIsolated
     ? {
         kind: "partition",
         reason: "A partition separates at least one client from the replicas that could serve it.",
@@ -88,18 +88,18 @@ function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: Req
 
 const formatHosts = (hosts: readonly Host[]): string => formatList(hosts.map(({ name }) => name));
 
-function blameHosts(
+function createHostCause(
   hosts: readonly Host[],
   fault: string,
   label: string,
   repair: (id: ReplicaId) => UserCommand,
 ): FailureCause | undefined {
-  const [first, ...others] = hosts.map(({ id }) => repair(id));
+  const [first, ...otherCommands] = hosts.map(({ id }) => repair(id));
   return (
     first && {
       kind: "bottleneck",
       reason: `${formatHosts(hosts)} ${fault}.`,
-      step: createCommandButton(label, first, ...others),
+      step: createCommandButton(label, first, ...otherCommands),
     }
   );
 }
@@ -112,9 +112,9 @@ function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined
       reason: `Every disk sync takes at least ${formatDuration(run.cluster.diskSync)}.`,
       step: undefined,
     };
-  const stalled = hosts.filter(({ conditions }) => conditions.extraDiskSync >= limit);
-  const fault = `${hasOrHave(stalled)} a stalled disk, and requests wait for it to sync`;
-  return blameHosts(stalled, fault, "Restore disk speed", (replicaId) => ({
+  const stalledHosts = hosts.filter(({ conditions }) => conditions.extraDiskSync >= limit);
+  const fault = `${hasOrHave(stalledHosts)} a stalled disk, and requests wait for it to sync`;
+  return createHostCause(stalledHosts, fault, "Restore disk speed", (replicaId) => ({
     kind: "disk",
     replicaId,
     syncTime: ZERO,
@@ -122,10 +122,10 @@ function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined
   }));
 }
 
-function blameSlowHosts(hosts: readonly Host[]): FailureCause | undefined {
+function findSlowHostCause(hosts: readonly Host[]): FailureCause | undefined {
   const slow = hosts.filter(({ conditions }) => conditions.slowFactor > 1);
   const fault = `${isOrAre(slow)} slow, so requests can queue up there`;
-  const cause = blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({
+  const cause = createHostCause(slow, fault, "Restore normal speed", (replicaId) => ({
     kind: "slow",
     replicaId,
     factor: 1,
@@ -134,10 +134,10 @@ function blameSlowHosts(hosts: readonly Host[]): FailureCause | undefined {
 }
 
 function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {
-  const overloaded = hosts.filter(({ isOverloaded }) => isOverloaded);
-  if (overloaded.length === 0) return undefined;
+  const overloadedHosts = hosts.filter(({ isOverloaded }) => isOverloaded);
+  if (overloadedHosts.length === 0) return undefined;
   return (
-    blameSlowHosts(overloaded) ?? {
+    findSlowHostCause(overloadedHosts) ?? {
       kind: "bottleneck",
       reason: "The cluster is overloaded: requests wait too long in its queues.",
       step: recovery ?? showQueues,
@@ -153,31 +153,36 @@ function findSlowRefresh({ run: { cluster, workload } }: CauseInputs, kind: Requ
   return { kind: "bottleneck", reason, step: undefined };
 }
 
-function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
+function findNetworkCause({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
   const limit = CRITICAL_DELAY_SHARE * workload.clientTimeout;
   const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
   if (links.some(({ latency }) => meanLatency(latency) >= limit))
     return { kind: "bottleneck", reason: "The network is too slow for the clients' timeout.", step: undefined };
-  const far = hosts.filter(({ conditions }) => (conditions.distance ?? 0) >= limit);
-  const label = `Bring ${far.length === 1 ? formatHosts(far) : "them"} back`;
-  const distant = blameHosts(far, `${isOrAre(far)} too far away for the clients' timeout`, label, (replicaId) => ({
-    kind: "distance",
-    replicaId,
-    extra: ZERO,
-  }));
-  if (distant !== undefined || links.every(({ loss }) => loss === 0)) return distant;
+  const distantHosts = hosts.filter(({ conditions }) => (conditions.distance ?? 0) >= limit);
+  const label = `Bring ${distantHosts.length === 1 ? formatHosts(distantHosts) : "them"} back`;
+  const distanceCause = createHostCause(
+    distantHosts,
+    `${isOrAre(distantHosts)} too far away for the clients' timeout`,
+    label,
+    (replicaId) => ({
+      kind: "distance",
+      replicaId,
+      extra: ZERO,
+    }),
+  );
+  if (distanceCause !== undefined || links.every(({ loss }) => loss === 0)) return distanceCause;
   return { kind: "bottleneck", isUncertain: true, reason: "The network is dropping messages.", step: undefined };
 }
 
 /** Returns undefined if nothing in the current state would keep requests of this kind failing. */
 export function findFailureCause(inputs: CauseInputs, kind: RequestKind): FailureCause | undefined {
-  const slow = blameSlowHosts(inputs.hosts);
+  const slow = findSlowHostCause(inputs.hosts);
   return (
     findUnreachable(inputs, kind) ??
     findOverload(inputs) ??
     findStalledDisks(inputs) ??
     findSlowRefresh(inputs, kind) ??
-    findBadNetwork(inputs) ??
+    findNetworkCause(inputs) ??
     (slow && { ...slow, isUncertain: true })
   );
 }

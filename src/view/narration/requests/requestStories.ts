@@ -19,55 +19,56 @@ const MAX_WRITES_SINCE_REJECTION = 5;
 /** The story for a user's write that was sent to a follower and rejected. */
 export function narrateRejectedWrite({ past, facts }: StoryContext): Story | undefined {
   const { events } = past;
-  const asked = events.findLastIndex(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "write");
-  const since = events.slice(asked);
-  const command = since[0]?.fact.kind === "commandDone" ? since[0].fact.command : undefined;
+  const writeIndex = events.findLastIndex(({ fact }) => fact.kind === "commandDone" && fact.command.kind === "write");
+  const eventsSinceWrite = events.slice(writeIndex);
+  const command = eventsSinceWrite[0]?.fact.kind === "commandDone" ? eventsSinceWrite[0].fact.command : undefined;
   // Only a successful election counts, because an isolated replica starts elections continuously.
-  const hasTurned = since.some(
+  const hasMajorEventSince = eventsSinceWrite.some(
     (event) => getEventImportance(event) === "turn" && getElectionCandidate(event) === undefined,
   );
-  if (command?.kind !== "write" || hasTurned) return undefined;
-  const own = since.flatMap((event) =>
+  if (command?.kind !== "write" || hasMajorEventSince) return undefined;
+  const clientEvents = eventsSinceWrite.flatMap((event) =>
     event.source === "client" && event.clientId === command.client ? [event.fact] : [],
   );
-  const redirect = own.find((fact) => fact.kind === "redirected" && fact.by === command.to);
+  const redirect = clientEvents.find((fact) => fact.kind === "redirected" && fact.by === command.to);
   if (redirect?.kind !== "redirected") return undefined;
-  if (own.filter(({ kind }) => kind === "writeAcknowledged").length > MAX_WRITES_SINCE_REJECTION) return undefined;
-  const by = nameOf(redirect.by);
-  const shop = formatClientsByReplica([{ clientId: command.client }], facts.clients);
+  if (clientEvents.filter(({ kind }) => kind === "writeAcknowledged").length > MAX_WRITES_SINCE_REJECTION)
+    return undefined;
+  const replicaName = nameOf(redirect.by);
+  const clientName = formatClientsByReplica([{ clientId: command.client }], facts.clients);
   return {
-    sentence: `${by} rejected the write because it is not the leader.`,
+    sentence: `${replicaName} rejected the write because it is not the leader.`,
     reason:
       redirect.to === undefined
-        ? `It doesn't know who the leader is, so ${shop} must try other replicas.`
-        : `It redirected ${shop} to ${nameOf(redirect.to)}.`,
+        ? `It doesn't know who the leader is, so ${clientName} must try other replicas.`
+        : `It redirected ${clientName} to ${nameOf(redirect.to)}.`,
     question: "What if every replica accepted writes?",
     step: createLeaderlessButton(),
   };
 }
 
 /** Returns the headline and the start of the reason for a search result that a lost write made wrong. */
-function describeLost({ name, fault }: UserSearchHit): readonly [sentence: string, saved: string] {
+function describeLostHit({ name, fault }: UserSearchHit): readonly [sentence: string, saved: string] {
   if (fault === "missing") return [`The search did not find ${quoteProductName(name)}.`, "The write"];
   if (fault === "ghost") return [`The search still found ${quoteProductName(name)}.`, "The deletion"];
   return [`The search found a stale ${quoteProductName(name)}.`, "The latest update"];
 }
 
-/** The story for a lost write that affected the user's last search. `why` is appended to the reason. */
-export function narrateLossInSearch({ facts, past }: StoryContext, why?: string): Story | undefined {
+/** The story for a lost write that affected the user's last search. `causeText` is appended to the reason. */
+export function narrateLossInSearch({ facts, past }: StoryContext, causeText?: string): Story | undefined {
   const [search] = facts.searches;
   if (search?.latency === undefined) return undefined;
   const answeredAt = after(search.askedAt, search.latency);
-  const lost = [...search.neighbours, ...search.missing].find(({ isLost }) => isLost === true);
+  const lostHit = [...search.neighbours, ...search.missing].find(({ isLost }) => isLost === true);
   const last = past.done.at(-1);
-  if (lost === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
-  const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lost.id);
-  const [sentence, saved] = describeLost(lost);
+  if (lostHit === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
+  const lossEvent = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lostHit.id);
+  const [sentence, acknowledgedText] = describeLostHit(lostHit);
   const mode = nameEarlierLossModes(facts);
   return {
     sentence,
-    reason: `${saved} was acknowledged${mode === undefined ? "" : ` in ${mode}`} and then lost.${why === undefined ? "" : ` ${why}`}`,
-    ...(loss === undefined ? { note: "It cannot be recovered." } : suggestExplainingLoss(loss)),
+    reason: `${acknowledgedText} was acknowledged${mode === undefined ? "" : ` in ${mode}`} and then lost.${causeText === undefined ? "" : ` ${causeText}`}`,
+    ...(lossEvent === undefined ? { note: "It cannot be recovered." } : suggestExplainingLoss(lossEvent)),
   };
 }
 
@@ -76,26 +77,28 @@ export function narrateMissedOwnWrite({ facts, config, past, run }: StoryContext
   const client = facts.clients.find(({ missed }) => missed !== undefined);
   if (client?.missed === undefined) return undefined;
   const { deleted, id } = client.missed;
-  const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
-  const isLost = loss !== undefined || !client.missed.behind;
+  const lossEvent = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
+  const isLost = lossEvent !== undefined || !client.missed.behind;
   // Clients keep noticing what an earlier mode lost, which would look like a loss in the current mode.
   if (isLost && nameEarlierLossModes(facts) !== undefined) return undefined;
-  const shop = formatClientsByReplica([client], facts.clients);
+  const clientName = formatClientsByReplica([client], facts.clients);
   // Only the client's next answer ends this story, and an idle client gets none.
   const isIdle = run.workload.readsPerSecond + run.workload.searchesPerSecond === 0;
-  const [finds, cannot] = isIdle ? ["found", "could not"] : ["finds", "cannot"];
-  const sentence = deleted ? `${shop} still ${finds} what it deleted.` : `${shop} ${cannot} find its own write.`;
-  const why = WHY_MISSED[kindOfCluster(config)](client.missed, config);
+  const [findsOrFound, cannotOrCouldNot] = isIdle ? ["found", "could not"] : ["finds", "cannot"];
+  const sentence = deleted
+    ? `${clientName} still ${findsOrFound} what it deleted.`
+    : `${clientName} ${cannotOrCouldNot} find its own write.`;
+  const explanation = MISSED_WRITE_EXPLAINERS[kindOfCluster(config)](client.missed, config);
   // If the write is lost, do not suggest that a later search may find it.
-  return loss === undefined
-    ? { about: client.home, sentence, ...why }
-    : { about: client.home, sentence, reason: why.reason, ...suggestExplainingLoss(loss) };
+  return lossEvent === undefined
+    ? { about: client.home, sentence, ...explanation }
+    : { about: client.home, sentence, reason: explanation.reason, ...suggestExplainingLoss(lossEvent) };
 }
 
-type WhyMissed = (missed: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
+type MissedWriteExplainer = (missedWrite: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
 
 /** Explains, for each kind of cluster, why a client missed its own write. */
-const WHY_MISSED: Readonly<Record<ClusterKind, WhyMissed>> = {
+const MISSED_WRITE_EXPLAINERS: Readonly<Record<ClusterKind, MissedWriteExplainer>> = {
   led: ({ by, behind, isUnsearchable }, { readPolicy, stalenessBound }) => {
     const reason = isUnsearchable
       ? `${nameOf(by)} had the write, but had not refreshed its search index yet.`

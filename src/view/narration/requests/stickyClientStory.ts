@@ -12,26 +12,26 @@ export function narrateHeldClients(context: ControllerContext, leader: ReplicaSu
     controller: { heldClients = [] },
     facts,
   } = context;
-  const held = heldClients.find(({ isReconnecting }) => !isReconnecting) ?? heldClients[0];
-  if (held === undefined) return undefined;
-  const isTotal = heldClients.length >= facts.clients.length;
-  const explains = isTotal ? "writeOutage" : "someFailures";
-  const [who, former] = [nameOf(leader.replicaId), nameOf(held.replicaId)];
-  if (held.isReconnecting)
+  const heldClient = heldClients.find(({ isReconnecting }) => !isReconnecting) ?? heldClients[0];
+  if (heldClient === undefined) return undefined;
+  const isTotalOutage = heldClients.length >= facts.clients.length;
+  const explainedFailures = isTotalOutage ? "writeOutage" : "someFailures";
+  const [leaderName, formerLeaderName] = [nameOf(leader.replicaId), nameOf(heldClient.replicaId)];
+  if (heldClient.isReconnecting)
     return {
-      explains,
-      sentence: `${who} is the leader, but ${isTotal ? "no client has" : "not all clients have"} reconnected.`,
-      reason: `Their connection to ${former} has closed. These clients wait longer after each failed attempt to reconnect.`,
+      explains: explainedFailures,
+      sentence: `${leaderName} is the leader, but ${isTotalOutage ? "no client has" : "not all clients have"} reconnected.`,
+      reason: `Their connection to ${formerLeaderName} has closed. These clients wait longer after each failed attempt to reconnect.`,
       ...suggestWaiting(context, "When do they find the leader?", "Watch the clients."),
     };
-  const replica = facts.replicas.find(({ replicaId }) => replicaId === held.replicaId);
+  const replica = facts.replicas.find(({ replicaId }) => replicaId === heldClient.replicaId);
   const question = "What makes them move?";
   const step =
     replica && !isResponsive(replica) ? createRecoverButton(replica) : facts.cuts.length > 0 && createHealButton();
   return {
-    explains,
-    sentence: `${who} is the leader, but ${isTotal ? "the" : "some"} clients stay with ${former}.`,
-    reason: `These clients are sticky: they look for a new leader only when ${former} refuses them. Silence is not enough.`,
-    ...(step ? { question, step } : suggestWaiting(context, question, `Watch ${former}.`)),
+    explains: explainedFailures,
+    sentence: `${leaderName} is the leader, but ${isTotalOutage ? "the" : "some"} clients stay with ${formerLeaderName}.`,
+    reason: `These clients are sticky: they look for a new leader only when ${formerLeaderName} refuses them. Silence is not enough.`,
+    ...(step ? { question, step } : suggestWaiting(context, question, `Watch ${formerLeaderName}.`)),
   };
 }

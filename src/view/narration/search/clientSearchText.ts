@@ -18,30 +18,30 @@ export function describeSearchOutcome({ outcome, answeredBy, latency, neighbours
       return `${shownName(clientId)} skipped the search: it has too many pending requests.`;
     case "answered":
     case "empty": {
-      const who = answeredBy === undefined ? "A replica" : shownName(answeredBy);
-      const found = outcome === "empty" ? "nothing" : plural(neighbours.length, "neighbour");
-      return `${who} answered with ${found}${latency === undefined ? "" : ` after ${formatDuration(latency)}`}.`;
+      const replicaName = answeredBy === undefined ? "A replica" : shownName(answeredBy);
+      const resultText = outcome === "empty" ? "nothing" : plural(neighbours.length, "neighbour");
+      return `${replicaName} answered with ${resultText}${latency === undefined ? "" : ` after ${formatDuration(latency)}`}.`;
     }
   }
 }
 
 function describeQuorumSearch({ coordinator, parts, wanted, waitedFor, answeredBy }: UserSearch): string {
   if (coordinator === undefined) return "";
-  const took = parts.map(({ replicaId }) => replicaId);
-  const who = shownName(coordinator);
+  const participantIds = parts.map(({ replicaId }) => replicaId);
+  const coordinatorName = shownName(coordinator);
   if (parts.length < wanted) {
-    return `${who} asked all replicas and needed ${wanted} replies, but only ${formatNames(took)} replied.`;
+    return `${coordinatorName} asked all replicas and needed ${wanted} replies, but only ${formatNames(participantIds)} replied.`;
   }
-  const begun =
+  const openingText =
     wanted === 1
-      ? `${who} needed no other replica`
-      : `${who} asked all replicas; the first ${wanted} to reply were ${formatNames(took)}`;
-  if (answeredBy === undefined) return `${begun}.`;
+      ? `${coordinatorName} needed no other replica`
+      : `${coordinatorName} asked all replicas; the first ${wanted} to reply were ${formatNames(participantIds)}`;
+  if (answeredBy === undefined) return `${openingText}.`;
   const answerer = shownName(answeredBy);
   if (waitedFor !== undefined) {
-    return `${begun}. None of them had applied ${describeWriteVersion(waitedFor)}, which was already in a log, so they waited; ${answerer} was first.`;
+    return `${openingText}. None of them had applied ${describeWriteVersion(waitedFor)}, which was already in a log, so they waited; ${answerer} was first.`;
   }
-  return `${begun}. ${answerer} was the most up to date, so it answered.`;
+  return `${openingText}. ${answerer} was the most up to date, so it answered.`;
 }
 
 function describeSingleReplicaSearch(
@@ -50,35 +50,37 @@ function describeSingleReplicaSearch(
 ): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const me = shownName(clientId);
+  const clientName = shownName(clientId);
   const applied = appliedTo === undefined ? "" : `, and had applied ${describeWriteVersion(appliedTo)}`;
-  const asked =
-    sentTo.length > 1 ? `${me} asked ${formatNames(sentTo)}, one after the other` : `${me} asked ${shownName(first)}`;
-  if (answeredBy === undefined) return `${asked}.`;
+  const askedText =
+    sentTo.length > 1
+      ? `${clientName} asked ${formatNames(sentTo)}, one after the other`
+      : `${clientName} asked ${shownName(first)}`;
+  if (answeredBy === undefined) return `${askedText}.`;
   switch (policy) {
     case "leader":
-      return `${asked}. ${shownName(answeredBy)} believed it was the leader${applied}.`;
+      return `${askedText}. ${shownName(answeredBy)} believed it was the leader${applied}.`;
     case "linearizable":
-      return `${asked}. ${shownName(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
+      return `${askedText}. ${shownName(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
     case "session":
-      return `${asked}. The replica needed ${me}’s last write${applied}.`;
+      return `${askedText}. The replica needed ${clientName}’s last write${applied}.`;
     case "monotonic":
-      return `${asked}. The replica needed everything that ${me} had already read${applied}.`;
+      return `${askedText}. The replica needed everything that ${clientName} had already read${applied}.`;
     case "bounded":
-      return `${asked}. The replica was within the staleness bound${applied}.`;
+      return `${askedText}. The replica was within the staleness bound${applied}.`;
     default:
-      return `${asked}. ${shownName(answeredBy)} answered from its local data${applied}.`;
+      return `${askedText}. ${shownName(answeredBy)} answered from its local data${applied}.`;
   }
 }
 
 function describeLeaderlessSearch({ sentTo, answeredBy, clientId, wanted }: UserSearch): string {
   const [first] = sentTo;
   if (first === undefined) return "";
-  const asked = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
-  if (answeredBy === undefined) return `${asked}.`;
-  if (!sentTo.includes(answeredBy)) return `${asked}, which forwarded the search to ${shownName(answeredBy)}.`;
-  if (wanted === 1) return `${asked}. ${shownName(answeredBy)} needed only one replica’s answer.`;
-  return `${asked}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${wanted} answers.`;
+  const askedText = `${shownName(clientId)} asked ${sentTo.length > 1 ? `${formatNames(sentTo)}, one after the other` : shownName(first)}`;
+  if (answeredBy === undefined) return `${askedText}.`;
+  if (!sentTo.includes(answeredBy)) return `${askedText}, which forwarded the search to ${shownName(answeredBy)}.`;
+  if (wanted === 1) return `${askedText}. ${shownName(answeredBy)} needed only one replica’s answer.`;
+  return `${askedText}. ${shownName(answeredBy)} asked all replicas, itself included, and merged the first ${wanted} answers.`;
 }
 
 const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {
@@ -96,20 +98,20 @@ export function describeSearchRouting(search: UserSearch, hasController = false)
 export function describeSearchQuality({ outcome, recall, neighbours, missing }: UserSearch): string {
   if (outcome !== "answered" || recall === undefined) return "";
   const hits = [...neighbours, ...missing];
-  const others = hits.filter(({ isUnsearchable }) => !isUnsearchable);
-  const unsearchable = hits.length - others.length;
-  const ghosts = others.filter(({ fault }) => fault === "ghost").length;
-  const old = others.filter(({ fault }) => fault === "outdated").length;
-  const skipped = missing.filter(({ fault }) => fault === "skipped").length;
-  const lacked = others.filter(({ fault }) => fault === "missing").length;
+  const searchableHits = hits.filter(({ isUnsearchable }) => !isUnsearchable);
+  const unsearchable = hits.length - searchableHits.length;
+  const ghostCount = searchableHits.filter(({ fault }) => fault === "ghost").length;
+  const outdatedCount = searchableHits.filter(({ fault }) => fault === "outdated").length;
+  const skippedCount = missing.filter(({ fault }) => fault === "skipped").length;
+  const missingCount = searchableHits.filter(({ fault }) => fault === "missing").length;
   const faults = [
-    lacked > 0 ? `${lacked} missing` : "",
+    missingCount > 0 ? `${missingCount} missing` : "",
     unsearchable > 0 ? `${unsearchable} not yet searchable` : "",
-    skipped > 0 ? `${skipped} missed by the search` : "",
-    old > 0 ? `${old} stale` : "",
-    ghosts > 0 ? `${ghosts} deleted` : "",
+    skippedCount > 0 ? `${skippedCount} missed by the search` : "",
+    outdatedCount > 0 ? `${outdatedCount} stale` : "",
+    ghostCount > 0 ? `${ghostCount} deleted` : "",
   ].filter((fault) => fault !== "");
-  const share = `recall ${Math.round(recall * 100)}% at the time of the search`;
-  if (faults.length > 0) return `Wrong: ${faults.join(", ")}; ${share}.`;
-  return recall === 1 ? `Correct: ${share}.` : `Incomplete: ${share}.`;
+  const recallText = `recall ${Math.round(recall * 100)}% at the time of the search`;
+  if (faults.length > 0) return `Wrong: ${faults.join(", ")}; ${recallText}.`;
+  return recall === 1 ? `Correct: ${recallText}.` : `Incomplete: ${recallText}.`;
 }

@@ -17,19 +17,19 @@ export function joinLines(text: string): string {
 }
 
 /**
- * The lines that follow an item's name, such as the answer to a question. If the text differs from the `other` version
+ * The lines that follow an item's name, such as the answer to a question. If the text differs from the `otherPayload` version
  * only where it would be cut off, the excerpt begins just before that place.
  */
-export function formatTextBody(payload: ItemPayload, other: ItemPayload = payload): string {
-  if (payload.kind !== "row" || other.kind !== "row") return "";
-  const [text, otherText] = [payload.text.trim(), other.text.trim()];
-  const bodyAt = text.search(/[\r\n]|$/);
-  let changeAt = 0;
-  if (text !== otherText) while (text[changeAt] === otherText[changeAt]) changeAt += 1;
+export function formatTextBody(payload: ItemPayload, otherPayload: ItemPayload = payload): string {
+  if (payload.kind !== "row" || otherPayload.kind !== "row") return "";
+  const [text, otherText] = [payload.text.trim(), otherPayload.text.trim()];
+  const bodyStart = text.search(/[\r\n]|$/);
+  let firstChangeIndex = 0;
+  if (text !== otherText) while (text[firstChangeIndex] === otherText[firstChangeIndex]) firstChangeIndex += 1;
   const isVisible =
-    changeAt <= bodyAt
-      ? payload.name.startsWith(text.slice(0, Math.min(bodyAt, changeAt + 1)))
-      : changeAt < bodyAt + VISIBLE_LENGTH;
-  if (isVisible) return joinLines(text.slice(bodyAt));
-  return `…${joinLines(text.slice(Math.max(0, changeAt - CONTEXT_LENGTH)).replace(/^\S{0,12}\s/, ""))}`;
+    firstChangeIndex <= bodyStart
+      ? payload.name.startsWith(text.slice(0, Math.min(bodyStart, firstChangeIndex + 1)))
+      : firstChangeIndex < bodyStart + VISIBLE_LENGTH;
+  if (isVisible) return joinLines(text.slice(bodyStart));
+  return `…${joinLines(text.slice(Math.max(0, firstChangeIndex - CONTEXT_LENGTH)).replace(/^\S{0,12}\s/, ""))}`;
 }

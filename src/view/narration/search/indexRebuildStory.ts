@@ -12,18 +12,21 @@ import type { Story } from "../storyTypes.ts";
 export function narrateIndexRebuild({ health, facts, config, run }: StoryContext): Story | undefined {
   const needsLeader = onlyLeaderAnswers(config.readPolicy);
   const replica = health.alive.find(
-    (one) => one.indexRebuild !== undefined && isResponsive(one) && !(needsLeader && one.role === "follower"),
+    (candidate) =>
+      candidate.indexRebuild !== undefined &&
+      isResponsive(candidate) &&
+      !(needsLeader && candidate.role === "follower"),
   );
   if (replica?.indexRebuild === undefined) return undefined;
   const { replicaId, indexRebuild } = replica;
   const exact = searchTime(config, replicaId, run.workload.k, true);
-  const indexed = searchTime(config, replicaId, run.workload.k);
-  if (exact <= indexed) return undefined;
-  const who = nameOf(replicaId);
+  const indexedSearchTime = searchTime(config, replicaId, run.workload.k);
+  if (exact <= indexedSearchTime) return undefined;
+  const replicaName = nameOf(replicaId);
   return {
     about: replicaId,
-    sentence: `${who} is rebuilding its index, so its searches are slow.`,
-    reason: `Until the index is ready, ${who} scans every vector. A search takes ${formatDuration(exact)} instead of ${formatDuration(indexed)}.`,
+    sentence: `${replicaName} is rebuilding its index, so its searches are slow.`,
+    reason: `Until the index is ready, ${replicaName} scans every vector. A search takes ${formatDuration(exact)} instead of ${formatDuration(indexedSearchTime)}.`,
     question: "What happens when the index is ready?",
     step: createSkipButton({ endsAt: indexRebuild.readyAt }, facts.virtualNow),
   };

@@ -57,31 +57,33 @@ export interface PreviewContext {
 interface Propagation {
   /** The replicas that replicate writes to `replica`. */
   readonly sources: (health: ClusterHealth, replica: ReplicaSummary) => readonly ReplicaSummary[];
-  /** Describes writes that are not blocked but have not yet reached the replica `who`. */
-  readonly notYet: (who: string, behind: ReplicaLag) => string;
+  /** Describes writes that are not blocked but have not yet reached the replica `replicaName`. */
+  readonly notYet: (replicaName: string, lag: ReplicaLag) => string;
   /** True if one of these replicas can accept writes, now or after winning an election. */
-  readonly canSave: (health: ClusterHealth, servers: readonly ReplicaSummary[]) => boolean;
+  readonly canSave: (health: ClusterHealth, replicas: readonly ReplicaSummary[]) => boolean;
 }
 
 const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
   led: {
     sources: ({ leaders }) => leaders.slice(0, 1),
-    notYet: (who, { entries, queued }) =>
-      queued === 0 ? `${who} has ${formatWriteCount(entries)} to apply.` : `${who} awaits ${formatWriteCount(queued)}.`,
-    canSave: (health, servers) =>
-      servers.some(
-        (one) =>
+    notYet: (replicaName, { entries, queued }) =>
+      queued === 0
+        ? `${replicaName} has ${formatWriteCount(entries)} to apply.`
+        : `${replicaName} awaits ${formatWriteCount(queued)}.`,
+    canSave: (health, replicas) =>
+      replicas.some(
+        (replica) =>
           // A controller may take half a minute to appoint a leader, which is too long to wait for.
-          (one.role === "leader" || (electsLeader(health.config) && canWinElection(health, one))) &&
-          canAcknowledgeWrites(health, one),
+          (replica.role === "leader" || (electsLeader(health.config) && canWinElection(health, replica))) &&
+          canAcknowledgeWrites(health, replica),
       ),
   },
   leaderless: {
-    sources: ({ alive }, replica) => alive.filter((one) => one !== replica),
-    notYet: (who, { entries }) => `${who} lacks ${formatWriteCount(entries)}.`,
-    canSave: (health, servers) =>
+    sources: ({ alive }, replica) => alive.filter((candidate) => candidate !== replica),
+    notYet: (replicaName, { entries }) => `${replicaName} lacks ${formatWriteCount(entries)}.`,
+    canSave: (health, replicas) =>
       assessClientAvailability(health).some(
-        ({ best, canSave }) => canSave && servers.some(({ replicaId }) => replicaId === best?.replicaId),
+        ({ best, canSave }) => canSave && replicas.some(({ replicaId }) => replicaId === best?.replicaId),
       ),
   },
 };
@@ -93,13 +95,13 @@ function receivesWrites({ health }: StoryContext, replica: ReplicaSummary): bool
     .some((source) => source === replica || findReachableReplicas(health, source).includes(replica));
 }
 
-function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, behind: ReplicaLag): string {
-  const who = nameOf(replica.replicaId);
-  const all = formatWriteCount(behind.entries);
-  if (!receivesWrites(context, replica)) return `${who} is missing ${all}.`;
-  if (!isResponsive(replica)) return `Paused ${who} lacks ${all}.`;
-  if (isSlow(replica)) return `Slow ${who} lacks ${all}.`;
-  return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
+function describeMissingWrites(context: StoryContext, replica: ReplicaSummary, lag: ReplicaLag): string {
+  const replicaName = nameOf(replica.replicaId);
+  const lagText = formatWriteCount(lag.entries);
+  if (!receivesWrites(context, replica)) return `${replicaName} is missing ${lagText}.`;
+  if (!isResponsive(replica)) return `Paused ${replicaName} lacks ${lagText}.`;
+  if (isSlow(replica)) return `Slow ${replicaName} lacks ${lagText}.`;
+  return PROPAGATION[kindOfCluster(context.config)].notYet(replicaName, lag);
 }
 
 /** After a wrong or missing answer, suggests fixing the fault or looking at an up-to-date replica. */
@@ -112,7 +114,7 @@ function suggestRepair(context: StoryContext, { better }: PreviewContext, replic
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
-function whySilent({ facts }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
+function explainNoAnswer({ facts }: StoryContext, clientId: ClientId, replica: ReplicaSummary): string | undefined {
   if (!isResponsive(replica)) return replica.alive ? "paused" : "down";
   return isConnected(facts.cuts, clientId, replica.replicaId) ? undefined : "unreachable";
 }
@@ -124,19 +126,19 @@ function narrateNoAnswer(context: StoryContext, preview: PreviewContext): Story 
     return { sentence, reason: "It cannot answer searches.", step: createRestartButton(preview.replicaId) };
   }
   const { clients, replicas } = context.facts;
-  const home = clients.find(({ clientId }) => clientId === preview.clientId)?.home;
-  const replica = replicas.find(({ replicaId }) => replicaId === home);
+  const homeId = clients.find(({ clientId }) => clientId === preview.clientId)?.home;
+  const replica = replicas.find(({ replicaId }) => replicaId === homeId);
   const sentence = `No answer for ${formatClientName(preview.clientId)}.`;
   const next = suggestRepair(context, preview, replica);
-  const state = replica && whySilent(context, preview.clientId, replica);
+  const state = replica && explainNoAnswer(context, preview.clientId, replica);
   if (replica === undefined || state === undefined) {
     return { sentence, reason: "The replicas it asks cannot answer right now.", ...next };
   }
-  const more = offerSpeedUp(context);
+  const secondaryButton = offerSpeedUp(context);
   return {
     sentence,
     reason: `${nameOf(replica.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
-    ...(more === undefined ? {} : { more }),
+    ...(secondaryButton === undefined ? {} : { more: secondaryButton }),
     ...next,
   };
 }
@@ -147,9 +149,9 @@ function describeChosenResults(
   replica: ReplicaSummary,
   flaw: "stale" | "wrong",
 ): string {
-  const who = nameOf(replica.replicaId);
+  const replicaName = nameOf(replica.replicaId);
   const results = `These results are ${flaw}`;
-  if (!isReachableByClient(health, replica)) return `${results}, but no client can reach ${who}.`;
+  if (!isReachableByClient(health, replica)) return `${results}, but no client can reach ${replicaName}.`;
   return !hasLeader(config) && config.readQuorum > 1
     ? `${results}, but a client’s search merges the results of ${formatReplicaCount(config.readQuorum)}.`
     : `${results}.`;
@@ -161,14 +163,15 @@ function narrateWrongAnswer(
   preview: PreviewContext,
   marks: ReadonlySet<SearchMark>,
 ): Story {
-  const who = nameOf(replica.replicaId);
+  const replicaName = nameOf(replica.replicaId);
   const next = suggestRepair(context, preview, replica);
   if ([...marks].some((mark) => FIXED_BY_CATCH_UP.has(mark))) {
     const { behind } = preview;
     const restore =
       isSlow(replica) && isResponsive(replica) && receivesWrites(context, replica) && offerNormalSpeed(context);
     return {
-      sentence: behind === undefined ? `${who} is missing a write.` : describeMissingWrites(context, replica, behind),
+      sentence:
+        behind === undefined ? `${replicaName} is missing a write.` : describeMissingWrites(context, replica, behind),
       reason: preview.isReplicaChosen
         ? describeChosenResults(context, replica, "stale")
         : "The client sees stale results.",
@@ -190,40 +193,42 @@ function narrateWrongAnswer(
   }
   if (marks.has("unsearchable")) {
     return {
-      sentence: `${who} has not refreshed yet.`,
+      sentence: `${replicaName} has not refreshed yet.`,
       reason: "Until then, a write is not searchable.",
       ...(context.facts.playing || !isResponsive(replica) ? next : { step: PLAY_BUTTON }),
     };
   }
   return {
-    sentence: `${who}’s index missed a match.`,
+    sentence: `${replicaName}’s index missed a match.`,
     reason: "It checks only some of the items.",
     ...next,
   };
 }
 
 /** True if the workload generates writes and some client can write through one of these replicas. */
-function isTakingWrites({ health, facts, run }: StoryContext, servers: readonly ReplicaSummary[]): boolean {
-  const isAsked = facts.clients.some(({ clientId }) =>
-    servers.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
+function isTakingWrites({ health, facts, run }: StoryContext, replicas: readonly ReplicaSummary[]): boolean {
+  const canClientReach = facts.clients.some(({ clientId }) =>
+    replicas.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
   );
   return (
-    isAsked && run.workload.writesPerSecond > 0 && PROPAGATION[kindOfCluster(run.cluster)].canSave(health, servers)
+    canClientReach &&
+    run.workload.writesPerSecond > 0 &&
+    PROPAGATION[kindOfCluster(run.cluster)].canSave(health, replicas)
   );
 }
 
 /** Suggests a next step when the answer is correct despite a partition. */
 function suggestDuringPartition(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
-  const who = nameOf(replica.replicaId);
-  const unheard = findWriteMissedBy(context, replica);
-  if (unheard !== undefined && unheard.id !== facts.query.itemId) {
-    const step = createSearchButton("Search for the new write", replica.replicaId, unheard.sequence);
+  const replicaName = nameOf(replica.replicaId);
+  const missedWrite = findWriteMissedBy(context, replica);
+  if (missedWrite !== undefined && missedWrite.id !== facts.query.itemId) {
+    const step = createSearchButton("Search for the new write", replica.replicaId, missedWrite.sequence);
     return { question: "What has changed since then?", step };
   }
-  const beyond = findUnreachableReplicas(health, replica).filter(isResponsive);
-  if (unheard === undefined && isTakingWrites(context, beyond))
-    return suggestWaitingForWrite(context, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
+  const unreachableReplicas = findUnreachableReplicas(health, replica).filter(isResponsive);
+  if (missedWrite === undefined && isTakingWrites(context, unreachableReplicas))
+    return suggestWaitingForWrite(context, `What will ${replicaName} miss?`, WAIT_FOR_WRITE_NOTE);
   return { question: "What happens when the partition heals?", step: createHealButton() };
 }
 
@@ -231,8 +236,9 @@ function suggestDuringPartition(context: StoryContext, replica: ReplicaSummary):
 function suggestNextStep(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
   const { health, facts } = context;
   const { replicaId } = replica;
-  const who = nameOf(replicaId);
-  if (health.total === 1) return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
+  const replicaName = nameOf(replicaId);
+  if (health.total === 1)
+    return { question: `What can clients do if ${replicaName} dies?`, step: createKillButton(replicaId) };
   const write = findBackloggedWrite(context, replica);
   if (write !== undefined)
     return {
@@ -241,20 +247,20 @@ function suggestNextStep(context: StoryContext, replica: ReplicaSummary): StoryS
     };
   if (facts.cuts.length > 0) return suggestDuringPartition(context, replica);
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
-  const isTold = context.past.done.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
-  return isTold
+  const isAfterHeal = context.past.done.at(-1)?.command.kind === "heal" && facts.query.itemId !== undefined;
+  return isAfterHeal
     ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closePanel" } } }
-    : { question: `What if ${who} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
+    : { question: `What if ${replicaName} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
 }
 
 function narrateCorrectAnswer(context: StoryContext, replica: ReplicaSummary, preview: PreviewContext): Story {
-  const who = nameOf(replica.replicaId);
+  const replicaName = nameOf(replica.replicaId);
   const isAhead = preview.answer?.marks.has("unconfirmed") === true;
-  const sentence = `${who}’s results are correct.`;
-  const restored = narrateRestoredSpeed(context);
-  if (restored?.about === replica.replicaId && receivesWrites(context, replica))
+  const sentence = `${replicaName}’s results are correct.`;
+  const restoredSpeedStory = narrateRestoredSpeed(context);
+  if (restoredSpeedStory?.about === replica.replicaId && receivesWrites(context, replica))
     return {
-      sentence: restored.sentence,
+      sentence: restoredSpeedStory.sentence,
       reason: sentence,
       step: { label: "Back to the cluster", action: { kind: "closePanel" } },
     };

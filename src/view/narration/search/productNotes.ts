@@ -6,7 +6,7 @@ import { formatPrice } from "../../store/format.ts";
 import type { MarkedResult } from "../../store/search/markedResults.ts";
 
 /** A note under a product. `value` is a price or name that follows the words in bold type. */
-interface Note {
+interface ProductNote {
   readonly words: string;
   readonly value?: string;
 }
@@ -23,25 +23,26 @@ export function formatProductValue(payload: ItemPayload): string {
   }
 }
 
-function describeStaleProduct({ item, now }: MarkedResult): Note {
+function describeStaleProduct({ item, now }: MarkedResult): ProductNote {
   if (now === undefined) return { words: "stale" };
   if (now.kind === "row" && item.payload.kind === "row")
     return { words: now.text === item.payload.text ? "stale version" : "stale text" };
-  const [before, after] = [formatProductValue(item.payload), formatProductValue(now)];
-  if (after !== before && after !== "") return { words: now.kind === "product" ? "now costs" : "is now", value: after };
+  const [shownValue, currentValue] = [formatProductValue(item.payload), formatProductValue(now)];
+  if (currentValue !== shownValue && currentValue !== "")
+    return { words: now.kind === "product" ? "now costs" : "is now", value: currentValue };
   return now.name === item.payload.name ? { words: "stale description" } : { words: "renamed to", value: now.name };
 }
 
-function describeLostUpdate({ item, now }: MarkedResult): Note {
+function describeLostUpdate({ item, now }: MarkedResult): ProductNote {
   if (now === undefined) return { words: "its deletion was lost" };
-  const worth = formatProductValue(now);
-  return worth !== "" && worth !== formatProductValue(item.payload)
-    ? { words: "lost:", value: worth }
+  const currentValue = formatProductValue(now);
+  return currentValue !== "" && currentValue !== formatProductValue(item.payload)
+    ? { words: "lost:", value: currentValue }
     : { words: "its latest update was lost" };
 }
 
 /** The note for a product; undefined when the client sees its true state. */
-export function getProductNote(product: MarkedResult): Note | undefined {
+export function getProductNote(product: MarkedResult): ProductNote | undefined {
   const { mark, isShown, isSubstitute, hasOlder } = product;
   switch (mark) {
     case undefined:

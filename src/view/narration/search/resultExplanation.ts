@@ -61,29 +61,32 @@ const HEADLINES: Readonly<Record<ItemPayload["kind"], string>> = {
   row: "Similar items have similar vectors.",
 };
 
-interface Placed extends ScoredVector {
+interface RankedVector extends ScoredVector {
   readonly rank?: number | undefined;
 }
 
-function findHeld({ source, replicaId, rank }: Listing, { asked, copies }: ResultVectors): Placed | undefined {
+function findSourceVector(
+  { source, replicaId, rank }: Listing,
+  { asked, copies }: ResultVectors,
+): RankedVector | undefined {
   if (rank !== undefined) return { ...asked, rank };
   return source === "replica" ? copies.find((copy) => copy.replicaId === replicaId)?.held : undefined;
 }
 
 /** An exact search would have returned the item. */
-function isMissedByIndex({ rank, resultCount }: Listing, held: Placed): boolean {
-  return rank === undefined && held.rank !== undefined && held.rank <= resultCount;
+function isMissedByIndex({ rank, resultCount }: Listing, heldVector: RankedVector): boolean {
+  return rank === undefined && heldVector.rank !== undefined && heldVector.rank <= resultCount;
 }
 
 function nameSubject({ replicaId }: Listing): string {
   return replicaId === undefined ? "The search" : shownName(replicaId);
 }
 
-function narrateAbsence(listing: Listing, { asked, latest }: ResultVectors): ResultStory {
-  const { source } = listing;
+function narrateAbsence(position: Listing, { asked, latest }: ResultVectors): ResultStory {
+  const { source } = position;
   const vector = source === "sent" ? asked : latest;
   const sentences = {
-    replica: `${nameSubject(listing)} cannot find this item.`,
+    replica: `${nameSubject(position)} cannot find this item.`,
     merged: "The results lack this item.",
     sent: "The results lacked this item.",
     unanswered: "This search has no answer.",
@@ -96,41 +99,41 @@ function narrateAbsence(listing: Listing, { asked, latest }: ResultVectors): Res
   return { sentence: sentences[source], reason, isWrong: vector !== undefined && source === "replica" };
 }
 
-function narrateRank(listing: Listing, held: Placed, { latest }: ResultVectors): ResultStory {
-  const [subject, score] = [nameSubject(listing), formatSimilarity(held.score)];
-  if (isMissedByIndex(listing, held)) {
+function narrateRank(position: Listing, heldVector: RankedVector, { latest }: ResultVectors): ResultStory {
+  const [subject, score] = [nameSubject(position), formatSimilarity(heldVector.score)];
+  if (isMissedByIndex(position, heldVector)) {
     const reason = `A similarity of ${score} is enough for the results, but the index is approximate.`;
     return { sentence: `${subject}’s index misses it.`, reason, isWrong: true };
   }
-  const ahead = (held.rank ?? 1) - 1;
-  const place = ahead === 0 ? "none above" : `${formatCount(ahead)} ahead of`;
+  const aheadCount = (heldVector.rank ?? 1) - 1;
+  const aheadText = aheadCount === 0 ? "none above" : `${formatCount(aheadCount)} ahead of`;
   const reason =
-    listing.source === "replica" && latest !== undefined && latest.rank !== held.rank
-      ? `This vector is current, but ${subject}’s other results differ, so it is at rank ${formatCount(ahead + 1)} instead of ${formatCount(latest.rank)}.`
-      : `${subject} ranks vectors by similarity to the query, and found ${place} this one’s ${score}.`;
-  return { sentence: HEADLINES[held.item.payload.kind], reason, isWrong: false };
+    position.source === "replica" && latest !== undefined && latest.rank !== heldVector.rank
+      ? `This vector is current, but ${subject}’s other results differ, so it is at rank ${formatCount(aheadCount + 1)} instead of ${formatCount(latest.rank)}.`
+      : `${subject} ranks vectors by similarity to the query, and found ${aheadText} this one’s ${score}.`;
+  return { sentence: HEADLINES[heldVector.item.payload.kind], reason, isWrong: false };
 }
 
-function narrateHeld(listing: Listing, held: Placed, vectors: ResultVectors): ResultStory {
-  const uses = `${nameSubject(listing)} ${listing.source === "sent" ? "used" : "uses"}`;
-  const score = formatSimilarity(held.score);
-  const instead = vectors.latest === undefined ? score : formatSimilarity(vectors.latest.score);
-  const scores = instead === score ? score : `${score} instead of ${instead}`;
-  if (listing.wasCorrect && (held.status === "stale" || held.status === "deleted")) {
-    const change = held.status === "deleted" ? "The item is gone now" : `It is ${instead} now`;
+function narrateSourceVector(position: Listing, heldVector: RankedVector, vectors: ResultVectors): ResultStory {
+  const subjectAndVerb = `${nameSubject(position)} ${position.source === "sent" ? "used" : "uses"}`;
+  const score = formatSimilarity(heldVector.score);
+  const latestScoreText = vectors.latest === undefined ? score : formatSimilarity(vectors.latest.score);
+  const scores = latestScoreText === score ? score : `${score} instead of ${latestScoreText}`;
+  if (position.wasCorrect && (heldVector.status === "stale" || heldVector.status === "deleted")) {
+    const change = heldVector.status === "deleted" ? "The item is gone now" : `It is ${latestScoreText} now`;
     const reason = `Its similarity was ${score} at the time of the search. ${change}.`;
     return { sentence: "The item has changed since.", reason, isWrong: false };
   }
-  switch (held.status) {
+  switch (heldVector.status) {
     case "current":
-      return narrateRank(listing, held, vectors);
+      return narrateRank(position, heldVector, vectors);
     case "stale": {
       const reason = `The item was rewritten. Its old vector has a similarity of ${scores}.`;
-      return { sentence: `${uses} an old vector.`, reason, isWrong: true };
+      return { sentence: `${subjectAndVerb} an old vector.`, reason, isWrong: true };
     }
     case "averaged": {
       const reason = `The vectors of concurrent writes were averaged, which gives ${scores}.`;
-      return { sentence: `${uses} an average.`, reason, isWrong: true };
+      return { sentence: `${subjectAndVerb} an average.`, reason, isWrong: true };
     }
     case "otherModel": {
       const reason = `Different embedding models made this vector and the query’s, so it scores ${scores}.`;
@@ -138,41 +141,47 @@ function narrateHeld(listing: Listing, held: Placed, vectors: ResultVectors): Re
     }
     case "unacknowledged": {
       const reason = `Its write has not been acknowledged. It has a similarity of ${scores}.`;
-      return { sentence: `${uses} a new vector.`, reason, isWrong: false };
+      return { sentence: `${subjectAndVerb} a new vector.`, reason, isWrong: false };
     }
     case "deleted":
       return {
         sentence: "This item was deleted.",
-        reason: `${uses} its vector, which has a similarity of ${score}.`,
+        reason: `${subjectAndVerb} its vector, which has a similarity of ${score}.`,
         isWrong: true,
       };
   }
 }
 
-function describePlace({ rank }: Placed): string {
+function describeRank({ rank }: RankedVector): string {
   return rank === undefined ? "" : `rank ${formatCount(rank)}`;
 }
 
-function listResultRows(listing: Listing, held: Placed | undefined, { asked, latest }: ResultVectors): VectorRow[] {
-  const vector = held ?? (listing.source === "sent" ? asked : (latest ?? asked));
+function listResultRows(
+  position: Listing,
+  heldVector: RankedVector | undefined,
+  { asked, latest }: ResultVectors,
+): VectorRow[] {
+  const vector = heldVector ?? (position.source === "sent" ? asked : (latest ?? asked));
   const { status, item } = vector;
-  const place = held === undefined || isMissedByIndex(listing, held) ? "not returned" : describePlace(held);
+  const rankText =
+    heldVector === undefined || isMissedByIndex(position, heldVector) ? "not returned" : describeRank(heldVector);
   // A sent search may have been correct at its time.
-  const flag = listing.source === "sent" && status === "stale" ? "old" : VECTOR_FLAGS[status];
-  const result: VectorRow = { role: "result", name: item.payload.name, flag, vector, place };
+  const flag = position.source === "sent" && status === "stale" ? "old" : VECTOR_FLAGS[status];
+  const result: VectorRow = { role: "result", name: item.payload.name, flag, vector, place: rankText };
   if (status === "current" || latest === undefined) return [result];
   const name = LATEST_NAMES[status] ?? "Its current vector";
   // Its rank counts within one shard and at this moment, like a replica's.
-  const latestPlace = listing.source === "replica" ? describePlace(latest) : "";
-  return [result, { role: "latest", name, vector: latest, place: latestPlace }];
+  const latestRankText = position.source === "replica" ? describeRank(latest) : "";
+  return [result, { role: "latest", name, vector: latest, place: latestRankText }];
 }
 
-export function explainResult(listing: Listing, vectors: ResultVectors): ResultExplanation {
-  const held = findHeld(listing, vectors);
-  const rows = listResultRows(listing, held, vectors);
+export function explainResult(position: Listing, vectors: ResultVectors): ResultExplanation {
+  const heldVector = findSourceVector(position, vectors);
+  const rows = listResultRows(position, heldVector, vectors);
   const { contrast } = vectors;
   if (contrast !== undefined)
     rows.push({ role: "contrast", name: contrast.item.payload.name, vector: contrast, place: "for contrast" });
-  const story = held === undefined ? narrateAbsence(listing, vectors) : narrateHeld(listing, held, vectors);
-  return { rows, story, held: held?.item };
+  const story =
+    heldVector === undefined ? narrateAbsence(position, vectors) : narrateSourceVector(position, heldVector, vectors);
+  return { rows, story, held: heldVector?.item };
 }

@@ -14,25 +14,25 @@ function isUrgent({ explains, warnsOfLoss }: Story, { health, losses, past }: St
 
 /** A wrong vector keeps the headline. There is no next step, because the vectors need the panel's full height. */
 export function narrateResult(context: StoryContext, { sentence, reason, isWrong }: ResultStory): Story {
-  const cluster = selectStory(context.facts);
+  const clusterStory = selectStory(context.facts);
   // An isolated follower stays a candidate, which is no news while there is a leader.
   const health = { ...context.health, candidates: context.health.leaders.length > 0 ? [] : context.health.candidates };
-  if (isWrong || !isUrgent(cluster, { ...context, health })) return { sentence, reason };
-  return { sentence: cluster.sentence, reason, ...(cluster.warnsOfLoss && { warnsOfLoss: true }) };
+  if (isWrong || !isUrgent(clusterStory, { ...context, health })) return { sentence, reason };
+  return { sentence: clusterStory.sentence, reason, ...(clusterStory.warnsOfLoss && { warnsOfLoss: true }) };
 }
 
 /** Wrong results keep the headline. Correct ones give way to urgent news, and a client's missing answer to an outage. */
 export function narrateSearch(context: StoryContext, preview: PreviewContext): Story {
-  const search = narratePreview(context, preview);
-  const cluster = selectStory(context.facts);
+  const searchStory = narratePreview(context, preview);
+  const clusterStory = selectStory(context.facts);
   const { answer, isReplicaChosen } = preview;
-  const givesWay =
+  const yieldsToClusterStory =
     answer === undefined
-      ? !isReplicaChosen && cluster.explains === "writeOutage"
-      : !answer.isWrong && isUrgent(cluster, context);
-  if (!givesWay) return search;
-  const { sentence, warnsOfLoss, step } = cluster;
+      ? !isReplicaChosen && clusterStory.explains === "writeOutage"
+      : !answer.isWrong && isUrgent(clusterStory, context);
+  if (!yieldsToClusterStory) return searchStory;
+  const { sentence, warnsOfLoss, step } = clusterStory;
   // During a partition, the search's own suggestion leads to a stale result. A what-if control does not fit below the panel.
-  const next = context.facts.cuts.length > 0 ? search : step?.action.kind !== "again" && step && { step };
-  return { ...next, sentence, reason: search.sentence, ...(warnsOfLoss && { warnsOfLoss }) };
+  const next = context.facts.cuts.length > 0 ? searchStory : step?.action.kind !== "again" && step && { step };
+  return { ...next, sentence, reason: searchStory.sentence, ...(warnsOfLoss && { warnsOfLoss }) };
 }

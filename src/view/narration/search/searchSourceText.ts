@@ -32,11 +32,11 @@ export function describePreview({
 export function describeShardReplies({ client, parts, outcome, askedAt, endedAt }: MergedAnswer): string {
   const name = shownName(client);
   if (outcome === "skipped") return `${name} had too many requests waiting.`;
-  const heard = parts.filter((part) => part.outcome === "answered").length;
-  const wait =
+  const answeredCount = parts.filter((part) => part.outcome === "answered").length;
+  const timeoutSuffix =
     outcome === "partial" ? `, and gave up on the rest after ${formatDuration(between(askedAt, endedAt))}` : "";
-  const untold = outcome === "whole" && heard < parts.length ? ", but got no error" : "";
-  return `${name} heard from ${heard} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : untold}${wait}.`;
+  const noErrorSuffix = outcome === "whole" && answeredCount < parts.length ? ", but got no error" : "";
+  return `${name} heard from ${answeredCount} of ${plural(parts.length, "shard")}${outcome === "none" ? ", so the search failed" : noErrorSuffix}${timeoutSuffix}.`;
 }
 
 export interface AnswerVerdict {
@@ -50,13 +50,15 @@ const STALE_MARKS: readonly SearchMark[] = ["missing", "outdated", "ghost", "uns
 export function judgeAnswer(products: readonly MarkedResult[]): AnswerVerdict {
   const count = (marks: readonly SearchMark[]): number =>
     products.filter(({ mark }) => mark !== undefined && marks.includes(mark)).length;
-  const lost = count(["lost"]);
-  if (lost > 0) return { words: `${lost} lost`, tone: "lost" };
+  const lostCount = count(["lost"]);
+  if (lostCount > 0) return { words: `${lostCount} lost`, tone: "lost" };
   const faults = [
     { word: "stale", total: count(STALE_MARKS) },
     { word: "at risk", total: count(["atRisk"]) },
     { word: "missed", total: count(["skipped", "displaced"]) },
   ];
-  const worst = faults.find(({ total }) => total > 0);
-  return worst ? { words: `${worst.total} ${worst.word}`, tone: "warning" } : { words: "correct", tone: "correct" };
+  const worstFault = faults.find(({ total }) => total > 0);
+  return worstFault
+    ? { words: `${worstFault.total} ${worstFault.word}`, tone: "warning" }
+    : { words: "correct", tone: "correct" };
 }

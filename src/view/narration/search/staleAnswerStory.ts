@@ -20,33 +20,35 @@ import type { Story } from "../storyTypes.ts";
 function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): boolean {
   const { alive, neighbours, unconfirmed = [], replaced = [], unsearchable = [] } = answer;
   if (!alive) return false;
-  const isOld = neighbours.some(({ id, version }) => {
-    const known = standing.find((one) => one.id === id);
-    if (known === undefined || unsearchable.includes(id)) return false;
-    const order = replaced.includes(id) ? -1 : compareVersions(version, known.version);
-    return order < 0 || (order === 0 && known.deleted);
+  const hasOutdatedHit = neighbours.some(({ id, version }) => {
+    const knownItem = standing.find((item) => item.id === id);
+    if (knownItem === undefined || unsearchable.includes(id)) return false;
+    const comparison = replaced.includes(id) ? -1 : compareVersions(version, knownItem.version);
+    return comparison < 0 || (comparison === 0 && knownItem.deleted);
   });
   const isAbsent = ({ id }: JudgedNeighbour) => neighbours.every((neighbour) => neighbour.id !== id);
   // An item that awaits a refresh can also displace items that the replica has.
-  const excused =
+  const excusedIds =
     unsearchable.length === 0 ? unconfirmed : [...unconfirmed, ...unsearchable, ...(answer.unanswered ?? [])];
-  return isOld || truth.some((item) => isAbsent(item) && !excused.includes(item.id));
+  return hasOutdatedHit || truth.some((item) => isAbsent(item) && !excusedIds.includes(item.id));
 }
 
 /** True if a client asks the isolated `replica`, and the read policy is certain to let it answer. */
 function answersClient({ facts, config, health }: StoryContext, replica: ReplicaSummary): boolean {
-  const beyond = findUnreachableReplicas(health, replica);
-  const own = facts.clients.filter(
+  const unreachableReplicas = findUnreachableReplicas(health, replica);
+  const connectedClients = facts.clients.filter(
     ({ clientId, home }) => home === replica.replicaId && isConnected(facts.cuts, clientId, home),
   );
-  if (own.length === 0 || !canVote(replica)) return false;
+  if (connectedClients.length === 0 || !canVote(replica)) return false;
   switch (effectiveReadPolicy(config)) {
     case "any":
       return true;
     case "leader":
       return (
         replica.role === "leader" &&
-        own.some(({ clientId }) => beyond.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)))
+        connectedClients.some(({ clientId }) =>
+          unreachableReplicas.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)),
+        )
       );
     case "quorum":
       return health.rules.canRead(
@@ -67,13 +69,15 @@ function isStillValid(
   replica: ReplicaSummary,
   { at }: SearchComparison,
 ): boolean {
-  const side = findReachableReplicas(health, replica);
-  const isSealed = findUnreachableReplicas(health, replica).every((outside) =>
-    side.every((inside) => facts.cuts.some(({ from, to }) => from === outside.replicaId && to === inside.replicaId)),
+  const reachableReplicas = findReachableReplicas(health, replica);
+  const isFullyIsolated = findUnreachableReplicas(health, replica).every((outsider) =>
+    reachableReplicas.every((insider) =>
+      facts.cuts.some(({ from, to }) => from === outsider.replicaId && to === insider.replicaId),
+    ),
   );
   // During playback, results can be slightly newer than the last frame.
   const isRewound = at > facts.virtualNow && facts.virtualNow < facts.travelled.end;
-  return isSealed && !isRewound && replica.lagEntries > 0 && past.done.every(({ event }) => event.at <= at);
+  return isFullyIsolated && !isRewound && replica.lagEntries > 0 && past.done.every(({ event }) => event.at <= at);
 }
 
 export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummary): Story | undefined {
@@ -83,13 +87,13 @@ export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummar
   if (!answersClient(context, replica) || !isStillValid(context, replica, comparison)) return undefined;
   const answer = getAnswerViaReplica(comparison, { replicas, cuts, config: context.run }, replicaId);
   if (answer === undefined || !isWrong(comparison, answer)) return undefined;
-  const who = nameOf(replicaId);
+  const replicaName = nameOf(replicaId);
   return {
     explains: "someFailures",
     about: replicaId,
-    sentence: `${who} is serving stale data without knowing it.`,
+    sentence: `${replicaName} is serving stale data without knowing it.`,
     reason: "A stale (out-of-date) result looks exactly like a fresh one.",
-    question: `What brings ${who} up to date?`,
+    question: `What brings ${replicaName} up to date?`,
     step: createHealButton(),
   };
 }

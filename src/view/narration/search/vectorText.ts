@@ -21,7 +21,9 @@ export function describeBars(values: readonly number[], query?: readonly number[
   const [highest, lowest] = [Math.max(...values), Math.min(...values)].map((value) => formatSimilarity(value));
   const range = `${plural(values.length, "bar")} between ${lowest} and ${highest}`;
   if (query === undefined) return `${range}, in descending order`;
-  const products = values.map((value, at) => value * (query[at] ?? 0));
-  const [same, opposite] = [1, -1].map((sign) => products.filter((product) => Math.sign(product) === sign).length);
-  return `${range}: ${same} in the query’s direction, ${opposite} against it`;
+  const products = values.map((value, index) => value * (query[index] ?? 0));
+  const [sameSignCount, opposite] = [1, -1].map(
+    (sign) => products.filter((product) => Math.sign(product) === sign).length,
+  );
+  return `${range}: ${sameSignCount} in the query’s direction, ${opposite} against it`;
 }

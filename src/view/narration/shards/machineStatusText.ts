@@ -14,21 +14,21 @@ export function formatMachineNames(machines: readonly Pick<MachineSummary, "id">
 
 /** Returns an empty string if every machine and the controller are available. */
 export function describeUnavailableMachines({ dead, paused, cutOff, machines, sharded }: ShardedStoryContext): string {
-  const isOff = ({ id, isUp }: MachineSummary) => isUp && cutOff.includes(id);
-  const parts = [
+  const isIsolated = ({ id, isUp }: MachineSummary) => isUp && cutOff.includes(id);
+  const groups = [
     [dead, "down"],
-    [machines.filter(isOff), "isolated"],
-    [paused.filter((one) => !isOff(one)), "paused"],
+    [machines.filter(isIsolated), "isolated"],
+    [paused.filter((machine) => !isIsolated(machine)), "paused"],
   ] as const;
-  const said = parts.flatMap(([who, how]) =>
-    who.length === 0 ? [] : `${formatMachineNames(who)} ${isOrAre(who)} ${how}`,
+  const phrases = groups.flatMap(([group, stateText]) =>
+    group.length === 0 ? [] : `${formatMachineNames(group)} ${isOrAre(group)} ${stateText}`,
   );
   const fault = summarizeController(sharded)?.fault;
-  return formatList(fault === undefined ? said : [`The controller ${describeControllerFault(fault)}`, ...said]);
+  return formatList(fault === undefined ? phrases : [`The controller ${describeControllerFault(fault)}`, ...phrases]);
 }
 
 /** Both sentences if they are short enough together, otherwise the last one that is not empty. */
 export function joinReasonsIfShort(first: string, second: string): string {
-  const both = [first, second].filter((part) => part !== "").join(" ");
-  return both.length <= 110 ? both : second || "Several machines are unavailable.";
+  const combinedText = [first, second].filter((part) => part !== "").join(" ");
+  return combinedText.length <= 110 ? combinedText : second || "Several machines are unavailable.";
 }

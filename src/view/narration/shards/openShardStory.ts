@@ -28,7 +28,7 @@ import { assessShardedExperience } from "./shardedClientExperience.ts";
 import { explainLeaderObstacle, explainStoppedShard, withNextTimeout } from "./shardedControllerStories.ts";
 import { narrateIsolatedLeaders } from "./shardedPartitionStories.ts";
 
-type Account = Pick<Story, "sentence" | "reason" | "explains" | "warnsOfLoss">;
+type StorySummary = Pick<Story, "sentence" | "reason" | "explains" | "warnsOfLoss">;
 
 /** A longer list of machines does not fit the story. */
 const MAX_LISTED_MACHINES = 6;
@@ -60,61 +60,67 @@ function describeReplicas({ copies }: ShardFrame): string {
   return `The shard’s ${hosts.length === 1 ? "replica is" : "replicas are"} on ${formatList(hosts.map(machineName))}.`;
 }
 
-function accountFor(context: ShardedStoryContext, own: ShardFrame): Account {
+function summarizeShard(context: ShardedStoryContext, shardFrame: ShardFrame): StorySummary {
   const { sharded, cluster, stuck } = context;
   const name = `Shard ${shardName(sharded.shown)}`;
-  const away = describeUnavailableMachines(context);
-  const faults = away === "" ? "" : `${away}. `;
+  const unavailableText = describeUnavailableMachines(context);
+  const faults = unavailableText === "" ? "" : `${unavailableText}. `;
   const { health } = stuck.find(({ shard }) => shard === sharded.shown) ?? {};
   if (health !== undefined) {
-    const reason = faults + explainOutage(sharded.shown, health, own);
+    const reason = faults + explainOutage(sharded.shown, health, shardFrame);
     return { explains: "writeOutage", sentence: `${name} cannot accept writes.`, reason };
   }
   const risk = narrateIsolatedLeaders(context, sharded.shown);
   if (risk !== undefined)
     return { explains: "someFailures", warnsOfLoss: true, sentence: risk.sentence, reason: risk.reason };
-  const delay = away === "" && own.unrepaired?.length ? explainSlowCatchUp(cluster) : undefined;
+  const delay = unavailableText === "" && shardFrame.unrepaired?.length ? explainSlowCatchUp(cluster) : undefined;
   const leadership = !hasLeader(cluster)
-    ? own.metadata?.group.leader
-      ? `${name} has no leader. ${labelMember(own.metadata.group.leader, true)} leads the metadata.`
+    ? shardFrame.metadata?.group.leader
+      ? `${name} has no leader. ${labelMember(shardFrame.metadata.group.leader, true)} leads the metadata.`
       : `${name} needs no leader.`
-    : own.leader === undefined
+    : shardFrame.leader === undefined
       ? `${name} has no leader.`
-      : `${name}: ${shownName(own.leader)} is the leader.`;
-  const { lost, pending } = classifyLosses(own);
+      : `${name}: ${shownName(shardFrame.leader)} is the leader.`;
+  const { lost, pending } = classifyLosses(shardFrame);
   const [verb, total] = pending > 0 ? ["will lose", pending] : ["lost", lost];
   return total > 0
     ? {
         sentence: `${name} ${verb} ${plural(total, "acknowledged write")}.`,
-        reason: faults + (attributeLosses(context.facts, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(own)),
+        reason:
+          faults +
+          (attributeLosses(context.facts, verb === "lost" ? "lost" : "atRisk") ?? describeReplicas(shardFrame)),
       }
     : {
         sentence: delay === undefined ? leadership : `${name}: a replica is missing some writes.`,
         reason:
           describeExclusion([assessShardHealth(sharded, sharded.shown, cluster, context.facts.clients)], true) ??
           delay ??
-          faults + describeReplicas(own),
+          faults + describeReplicas(shardFrame),
       };
 }
 
 /** Undefined if the frame has no such shard. */
 export function narrateOpenShard(context: ShardedStoryContext, config: RunConfig): Story | undefined {
   const { sharded } = context;
-  const own = sharded.shards[sharded.shown];
-  if (own === undefined) return undefined;
+  const shardFrame = sharded.shards[sharded.shown];
+  if (shardFrame === undefined) return undefined;
   const { fault, group } = summarizeController(sharded) ?? {};
-  const account = accountFor(context, own);
+  const summary = summarizeShard(context, shardFrame);
   const story: Story = {
-    ...account,
-    ...(group && fault === "noMajority" && account.explains !== "writeOutage" && { note: explainLostMajority(group) }),
+    ...summary,
+    ...(group && fault === "noMajority" && summary.explains !== "writeOutage" && { note: explainLostMajority(group) }),
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  const told = putFailingClientsFirst(story, assessShardedExperience(context, config, sharded.shown));
-  const failing = told.sentence !== story.sentence && {
-    ...(told.explains && { explains: told.explains }),
-    sentence: `Shard ${shardName(sharded.shown)}: ${told.sentence.toLowerCase()}`,
-    reason: told.reason,
+  const clientsFirstStory = putFailingClientsFirst(story, assessShardedExperience(context, config, sharded.shown));
+  const failureOverride = clientsFirstStory.sentence !== story.sentence && {
+    ...(clientsFirstStory.explains && { explains: clientsFirstStory.explains }),
+    sentence: `Shard ${shardName(sharded.shown)}: ${clientsFirstStory.sentence.toLowerCase()}`,
+    reason: clientsFirstStory.reason,
   };
-  return withNextTimeout(withRestartProgress({ ...story, ...failing }, sharded.restarts), context, sharded.shown);
+  return withNextTimeout(
+    withRestartProgress({ ...story, ...failureOverride }, sharded.restarts),
+    context,
+    sharded.shown,
+  );
 }

@@ -39,22 +39,27 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const death = predictOutage(sharded, cluster, facts.clients, facts.previewedChange);
   if (death === undefined) return undefined;
   const { machines, zone, fates, seconds } = death;
-  const [machine, ...others] = machines;
+  const [machine, ...otherMachines] = machines;
   if (machine === undefined) return undefined;
   const name = machineName(machine);
-  const dies = zone === undefined ? `${name} dies` : `zone ${zone} fails`;
-  const healing = facts.config && predictRepairs(sharded, facts.config, machines);
-  const isRepaired = healing?.isComplete === true && healing.newCopies.length > 0;
+  const failureText = zone === undefined ? `${name} dies` : `zone ${zone} fails`;
+  const repairForecast = facts.config && predictRepairs(sharded, facts.config, machines);
+  const isRepaired = repairForecast?.isComplete === true && repairForecast.newCopies.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
-  const already = context.stuck.flatMap(({ shard, health }) => (acceptsClientWrites(health, "next") ? [] : [shard]));
-  const stopped = listStoppedShards(fates).filter((shard) => !already.includes(shard));
-  const before =
-    already.length === 0
+  const alreadyStopped = context.stuck.flatMap(({ shard, health }) =>
+    acceptsClientWrites(health, "next") ? [] : [shard],
+  );
+  const newlyStopped = listStoppedShards(fates).filter((shard) => !alreadyStopped.includes(shard));
+  const alreadyStoppedText =
+    alreadyStopped.length === 0
       ? ""
-      : `${capitalize(spellQuantity(already.length, "shard has", "shards have"))} already stopped.`;
-  const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
-  const led = elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
-  const waiting = fates.filter((fate) => fate === "appoints" || fate === "adapts" || fate === "pauses").length;
+      : `${capitalize(spellQuantity(alreadyStopped.length, "shard has", "shards have"))} already stopped.`;
+  const elect = fates.flatMap((impact, shard) => (impact === "elects" ? [shardName(shard)] : []));
+  const electionText =
+    elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
+  const waitingCount = fates.filter(
+    (impact) => impact === "appoints" || impact === "adapts" || impact === "pauses",
+  ).length;
   const metadata = sharded.shards[0]?.metadata;
   const resume =
     cluster.controller?.client === "sticky"
@@ -64,42 +69,48 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
         : metadata.group.leader === undefined || machines.some((id) => id === metadata.group.leader)
           ? "The metadata needs a new leader."
           : "They resume once their quorums shrink.";
-  const resumption = waiting > 0 && stopped.length === 0 ? resume : "";
-  const bad = seconds.filter((one) => one.stopped.length > 0).length;
+  const resumption = waitingCount > 0 && newlyStopped.length === 0 ? resume : "";
+  const fatalSecondCount = seconds.filter((candidate) => candidate.stopped.length > 0).length;
   const second =
-    stopped.length > 0 || seconds.length === 0 || already.length > 0
+    newlyStopped.length > 0 || seconds.length === 0 || alreadyStopped.length > 0
       ? ""
-      : `A second failure${isRepaired ? ` within ${formatDuration(healing.healAfter)}` : ""} stops writes in ${bad} of ${seconds.length} cases.`;
-  const after =
-    isRepaired && second === "" && before === ""
-      ? `Rebuilding starts after ${formatDuration(healing.healAfter)}${hasController(cluster) ? " or more" : ""}.`
+      : `A second failure${isRepaired ? ` within ${formatDuration(repairForecast.healAfter)}` : ""} stops writes in ${fatalSecondCount} of ${seconds.length} cases.`;
+  const afterRepairText =
+    isRepaired && second === "" && alreadyStoppedText === ""
+      ? `Rebuilding starts after ${formatDuration(repairForecast.healAfter)}${hasController(cluster) ? " or more" : ""}.`
       : "";
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const members = listOwnMembers(summarizeController(sharded)?.group)
     .filter((member) => member.zone === zone && member.ownStatus !== "down")
     .map(({ number }) => ({ kind: "crashController", member: number }) as const);
-  const zoneOutageButton = createCommandButton("Power off the zone", crash(machine), ...others.map(crash), ...members);
-  const tooFew = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
-  const usual =
-    stopped.length === 0
+  const zoneOutageButton = createCommandButton(
+    "Power off the zone",
+    crash(machine),
+    ...otherMachines.map(crash),
+    ...members,
+  );
+  const tooFewText = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
+  const summaryText =
+    newlyStopped.length === 0
       ? "Its shards have replicas elsewhere."
-      : (explainControllerStop(sharded, { stopped: machines, zone }) ?? tooFew);
-  const unharmed = already.length === 0 ? "all shards stay available" : "no more shards stop";
+      : (explainControllerStop(sharded, { stopped: machines, zone }) ?? tooFewText);
+  const unharmedText = alreadyStopped.length === 0 ? "all shards stay available" : "no more shards stop";
   return {
     sentence:
-      stopped.length === 0
-        ? `If ${dies}, ${waiting > 0 ? `writes to ${plural(waiting, "shard")} pause` : unharmed}.`
+      newlyStopped.length === 0
+        ? `If ${failureText}, ${waitingCount > 0 ? `writes to ${plural(waitingCount, "shard")} pause` : unharmedText}.`
         : listStoppedShards(fates).length === sharded.shards.length
-          ? pickFittingHeadline(`If ${dies}, all writes stop.`, "All writes would stop.")
+          ? pickFittingHeadline(`If ${failureText}, all writes stop.`, "All writes would stop.")
           : pickFittingHeadline(
-              `If ${dies}, writes to ${formatList(stopped.map(shardName))} stop.`,
-              `If ${dies}, writes to ${plural(stopped.length, "shard")} stop.`,
-              `Writes to ${plural(stopped.length, "shard")} would stop.`,
+              `If ${failureText}, writes to ${formatList(newlyStopped.map(shardName))} stop.`,
+              `If ${failureText}, writes to ${plural(newlyStopped.length, "shard")} stop.`,
+              `Writes to ${plural(newlyStopped.length, "shard")} would stop.`,
             ),
     reason:
-      [resumption, before, elect.length === 0 ? "" : led, second, after].filter((words) => words !== "").join(" ") ||
-      usual,
+      [resumption, alreadyStoppedText, elect.length === 0 ? "" : electionText, second, afterRepairText]
+        .filter((text) => text !== "")
+        .join(" ") || summaryText,
     question: "Want to try it?",
     step: zone === undefined ? { ...createKillButton(machine, `Kill ${name}`), ...key } : zoneOutageButton,
   };

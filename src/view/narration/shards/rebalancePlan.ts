@@ -46,10 +46,10 @@ export function canRemoveMachine(
   cluster: Pick<ClusterConfig, "replicaCount"> | undefined,
   machine: MachineId,
 ): boolean {
-  const staying = sharded?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
-  if (sharded === undefined || cluster === undefined || !staying.some(({ id }) => id === machine)) return false;
+  const stayingMachines = sharded?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
+  if (sharded === undefined || cluster === undefined || !stayingMachines.some(({ id }) => id === machine)) return false;
   const { count, room = count } = sharded.config;
-  return (staying.length - 1) * Math.min(room, count) >= count * cluster.replicaCount;
+  return (stayingMachines.length - 1) * Math.min(room, count) >= count * cluster.replicaCount;
 }
 
 /** True if the UI can show another machine and an unused machine id remains. */
@@ -60,38 +60,43 @@ export function canAddMachine({
   return machines.length < MAX_INTERFACE_REPLICAS && lastMachine < MAX_REPLICAS;
 }
 
-/** Returns a test for whether a replica can move between two machines. `joining` is a machine about to be added. */
+/** Returns a test for whether a replica can move between two machines. `joiningId` is a machine about to be added. */
 function createReachabilityCheck(
   { machines, cuts, groups }: ShardedClusterFrame,
-  joining: MachineId | undefined,
+  joiningId: MachineId | undefined,
 ): Reachability {
-  const up = new Set(machines.filter(({ isUp }) => isUp).map(({ id }) => id));
-  const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
-  const beside = sideToJoin(
+  const runningIds = new Set(machines.filter(({ isUp }) => isUp).map(({ id }) => id));
+  const blockedLinkKeys = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  const sideToJoinIds = sideToJoin(
     groups,
     machines.map(({ id }) => id),
   );
   return (from, to) => {
-    if (from === joining || to === joining)
-      return [from, to].every((id) => id === joining || (up.has(id) && beside.includes(id)));
-    return up.has(from) && up.has(to) && !cut.has(`${from} ${to}`) && !cut.has(`${to} ${from}`);
+    if (from === joiningId || to === joiningId)
+      return [from, to].every((id) => id === joiningId || (runningIds.has(id) && sideToJoinIds.includes(id)));
+    return (
+      runningIds.has(from) &&
+      runningIds.has(to) &&
+      !blockedLinkKeys.has(`${from} ${to}`) &&
+      !blockedLinkKeys.has(`${to} ${from}`)
+    );
   };
 }
 
 /** Maps each replica that is staying in its shard to its machine. */
 function buildPlacementTable({ shards, rebuilds }: ShardedClusterFrame): PlacementTable {
   return shards.map(({ copies }, shard) => {
-    const rebuild = rebuilds.find((one) => one.shard === shard);
+    const rebuild = rebuilds.find((candidate) => candidate.shard === shard);
     return copies.map(({ machine, membership }, slot) =>
       isStaying(replicaId(slot + 1), membership, rebuild) ? machine : undefined,
     );
   });
 }
 
-/** Builds the input of the placement algorithm. `joining` is a machine about to be added. */
-export function getPlacementState(sharded: ShardedClusterFrame, joining?: MachineId): PlacementState {
+/** Builds the input of the placement algorithm. `joiningId` is a machine about to be added. */
+export function getPlacementState(sharded: ShardedClusterFrame, joiningId?: MachineId): PlacementState {
   const { machines, moves, missing, rebuilds, shards } = sharded;
-  const added = joining === undefined ? [] : [{ id: joining, isLeaving: false, isPaused: false }];
+  const added = joiningId === undefined ? [] : [{ id: joiningId, isLeaving: false, isPaused: false }];
   return {
     machines: [...machines, ...added],
     table: buildPlacementTable(sharded),
@@ -99,15 +104,15 @@ export function getPlacementState(sharded: ShardedClusterFrame, joining?: Machin
     missing,
     rebuilds,
     leads: shards.map(({ copies, leader }) => leader && copies[slotOf(leader)]?.machine),
-    reaches: createReachabilityCheck(sharded, joining),
+    reaches: createReachabilityCheck(sharded, joiningId),
   };
 }
 
-/** Lists the replacements that turn `table` into `healed`. */
-export function diffPlacements(table: PlacementTable, healed: PlacementTable): readonly ReplacementReplica[] {
-  return table.flatMap((places, shard) =>
-    places.flatMap((from, slot) => {
-      const to = healed[shard]?.[slot];
+/** Lists the replacements that turn `table` into `repairedTable`. */
+export function diffPlacements(table: PlacementTable, repairedTable: PlacementTable): readonly ReplacementReplica[] {
+  return table.flatMap((placement, shard) =>
+    placement.flatMap((from, slot) => {
+      const to = repairedTable[shard]?.[slot];
       return from === undefined || to === undefined || to === from ? [] : [{ shard, from, to }];
     }),
   );
@@ -124,28 +129,29 @@ export function planRebalance(
 ): RebalancePlan | undefined {
   if (previewedChange === undefined || previewedChange.what === "dies" || previewedChange.what === "dark")
     return undefined;
-  const before = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  const joins = previewedChange.what === "joins";
-  if (joins && !canAddMachine(sharded)) return undefined;
-  const machine = joins ? replicaId(sharded.lastMachine + 1) : previewedChange.machine;
-  const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
+  const idsBefore = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const isJoining = previewedChange.what === "joins";
+  if (isJoining && !canAddMachine(sharded)) return undefined;
+  const machine = isJoining ? replicaId(sharded.lastMachine + 1) : previewedChange.machine;
+  const idsAfter = isJoining ? [...idsBefore, machine] : idsBefore.filter((id) => id !== machine);
   const { replicaCount } = config.cluster;
-  if (joins ? after.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine)) return undefined;
-  const now = getPlacementState(sharded, joins ? machine : undefined);
-  const { table, leads } = now;
-  const { moves: known, cuts, groups, rebuilds } = sharded;
-  const missing = sharded.missing.map(({ givenUpAt: _, ...copy }) => copy);
-  const standing = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
-  const ways = known.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
+  if (isJoining ? idsAfter.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine))
+    return undefined;
+  const placementState = getPlacementState(sharded, isJoining ? machine : undefined);
+  const { table, leads } = placementState;
+  const { moves: currentMoves, cuts, groups, rebuilds } = sharded;
+  const missing = sharded.missing.map(({ givenUpAt: _, ...replica }) => replica);
+  const machineKeys = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
+  const moveKeys = currentMoves.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
   const key = JSON.stringify([
     config.seed,
-    joins,
+    isJoining,
     machine,
     table,
     leads,
     sharded.config,
-    standing,
-    ways,
+    machineKeys,
+    moveKeys,
     cuts,
     groups,
     missing,
@@ -153,26 +159,41 @@ export function planRebalance(
   ]);
   if (cachedPlan?.key === key) return cachedPlan.plan;
   const running = sharded.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
-  const settings = joins ? withMachine(sharded.config, machine, running) : sharded.config;
-  const placing = { ...settings, seed: config.seed, copies: replicaCount };
-  const machines = now.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || (!joins && one.id === machine) }));
-  const wanted = computeTargetPlacement(placing, { ...now, machines });
-  const takes = diffPlacements(table, placeMissingReplicas(placing, { ...now, machines })).filter(
-    ({ to }) => to === machine,
-  );
-  const moves = table.flatMap((copies, shard) =>
-    copies.flatMap((from, slot): readonly ReplicaMove[] => {
+  const settings = isJoining ? withMachine(sharded.config, machine, running) : sharded.config;
+  const placementConfig = { ...settings, seed: config.seed, copies: replicaCount };
+  const machines = placementState.machines.map((candidate) => ({
+    ...candidate,
+    isLeaving: candidate.isLeaving || (!isJoining && candidate.id === machine),
+  }));
+  const targetTable = computeTargetPlacement(placementConfig, { ...placementState, machines });
+  const replacements = diffPlacements(
+    table,
+    placeMissingReplicas(placementConfig, { ...placementState, machines }),
+  ).filter(({ to }) => to === machine);
+  const moves = table.flatMap((placement, shard) =>
+    placement.flatMap((from, slot): readonly ReplicaMove[] => {
       if (from === undefined) return [];
-      const to = wanted[shard]?.[slot] ?? from;
+      const to = targetTable[shard]?.[slot] ?? from;
       // A replica that has already stopped for a move always completes that move.
-      const isKnown = known.some(
-        (one) => one.shard === shard && slotOf(one.copy) === slot && (one.to === to || one.phase === "stopped"),
+      const isKnown = currentMoves.some(
+        (move) => move.shard === shard && slotOf(move.copy) === slot && (move.to === to || move.phase === "stopped"),
       );
       return to === from || isKnown ? [] : [{ shard, copy: replicaId(slot + 1), from, to, phase: "waits", done: 0 }];
     }),
   );
-  const moved = { ...estimateMovesByStrategy(placing, table, before, after), [placing.placement]: moves.length };
-  const plan = { machine, joins, moves, takes, config: settings, copies: table.length * replicaCount, moved };
+  const movesByStrategy = {
+    ...estimateMovesByStrategy(placementConfig, table, idsBefore, idsAfter),
+    [placementConfig.placement]: moves.length,
+  };
+  const plan = {
+    machine,
+    joins: isJoining,
+    moves,
+    takes: replacements,
+    config: settings,
+    copies: table.length * replicaCount,
+    moved: movesByStrategy,
+  };
   cachedPlan = { key, plan };
   return plan;
 }

@@ -11,8 +11,8 @@ import { planRebalance } from "./rebalancePlan.ts";
 import type { ShardedStoryContext } from "./shardAvailability.ts";
 import { createShowShardButton } from "./shardedStoryButtons.ts";
 
-function formatMoveCount(count: number, more: "" | "more " = ""): string {
-  return `${spellNumber(count)} ${more}${count > 1 ? "replicas move" : "replica moves"}`;
+function formatMoveCount(count: number, qualifier: "" | "more " = ""): string {
+  return `${spellNumber(count)} ${qualifier}${count > 1 ? "replicas move" : "replica moves"}`;
 }
 
 const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
@@ -24,17 +24,17 @@ export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext)
   const { joins, machine, moves, takes } = plan;
   const name = machineName(machine);
   const ids = sharded.machines.map(({ id }) => id);
-  const beside = sideToJoin(sharded.groups, ids);
-  const isApart = joins && beside.length < sharded.machines.length;
-  const moved = formatMoveCount(moves.length, sharded.moves.length > 0 ? "more " : "");
-  const taking = `it takes ${spellQuantity(takes.length, "missing replica")}`;
+  const sideToJoinIds = sideToJoin(sharded.groups, ids);
+  const joinsPartitioned = joins && sideToJoinIds.length < sharded.machines.length;
+  const movesText = formatMoveCount(moves.length, sharded.moves.length > 0 ? "more " : "");
+  const replacementText = `it takes ${spellQuantity(takes.length, "missing replica")}`;
   const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
-    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? taking : moved}.`,
-    reason: isApart
-      ? `The network is partitioned. The machine joins the side with ${formatList(beside.map(machineName))}.`
+    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? replacementText : movesText}.`,
+    reason: joinsPartitioned
+      ? `The network is partitioned. The machine joins the side with ${formatList(sideToJoinIds.map(machineName))}.`
       : takes.length > 0
-        ? `Missing replicas are rebuilt first. ${moves.length === 0 ? "No other replica moves" : `In addition, ${moved}`}.`
+        ? `Missing replicas are rebuilt first. ${moves.length === 0 ? "No other replica moves" : `In addition, ${movesText}`}.`
         : moves.length === 0
           ? "Every machine keeps its replicas."
           : SHARDS_UNCHANGED_TEXT,
@@ -48,14 +48,16 @@ export function narrateRebalance({ sharded, machines }: ShardedStoryContext): St
   const { moves } = sharded;
   const [first] = moves;
   if (first === undefined) return undefined;
-  const leaving = machines.filter(({ isLeaving }) => isLeaving);
+  const leavingMachines = machines.filter(({ isLeaving }) => isLeaving);
   const targets = new Set(moves.map(({ to }) => to));
-  const where = targets.size === 1 ? ` to ${machineName(first.to)}` : "";
-  const why =
-    leaving.length === 0 ? "" : `${formatMachineNames(leaving)} ${leaving.length === 1 ? "is" : "are"} leaving. `;
+  const targetText = targets.size === 1 ? ` to ${machineName(first.to)}` : "";
+  const reasonText =
+    leavingMachines.length === 0
+      ? ""
+      : `${formatMachineNames(leavingMachines)} ${leavingMachines.length === 1 ? "is" : "are"} leaving. `;
   return {
     sentence: pickFittingHeadline(
-      `${why}${capitalize(formatMoveCount(moves.length))}${where}.`,
+      `${reasonText}${capitalize(formatMoveCount(moves.length))}${targetText}.`,
       `${capitalize(formatMoveCount(moves.length))}.`,
     ),
     reason: moves.every(({ phase }) => phase === "stopped")

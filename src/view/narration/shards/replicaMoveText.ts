@@ -6,27 +6,30 @@ import { type MachineId, machineName, type ReplicaMove } from "../../../model/pr
 import { isConnected } from "../../store/clusterSelectors.ts";
 import { summarizeController } from "../../store/shards/shardedController.ts";
 
-type Places = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
+type ClusterTopology = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
 
 /** Returns the machine that the move is waiting for, if any. */
 function findBlockingMachine(
-  { machines, shards, cuts }: Places,
+  { machines, shards, cuts }: ClusterTopology,
   { shard, copy, from, to, phase }: ReplicaMove,
 ): MachineId | undefined {
-  const isAway = (id: MachineId) => machines.some((one) => one.id === id && (!one.isUp || one.isPaused));
+  const isUnavailable = (id: MachineId) =>
+    machines.some((machine) => machine.id === id && (!machine.isUp || machine.isPaused));
 
-  const away = [from, to].find(isAway);
-  if (away !== undefined) return away;
+  const unavailableMachine = [from, to].find(isUnavailable);
+  if (unavailableMachine !== undefined) return unavailableMachine;
   if (!isConnected(cuts, from, to)) return from;
   // The replica stops for its move only once the shard's other replicas are up and have caught up.
-  const others = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
+  const otherMachines = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
     slot === slotOf(copy) || membership !== "voter" ? [] : (machine ?? []),
   );
-  return phase === "ready" ? others.find((machine) => isAway(machine) || !isConnected(cuts, machine, from)) : undefined;
+  return phase === "ready"
+    ? otherMachines.find((machine) => isUnavailable(machine) || !isConnected(cuts, machine, from))
+    : undefined;
 }
 
 /** The progress of a move in a few words, such as "40%" or "waiting for m3". */
-export function describeMoveProgress(sharded: Places, move: ReplicaMove): string {
+export function describeMoveProgress(sharded: ClusterTopology, move: ReplicaMove): string {
   const { phase, done } = move;
   const machine = phase === "stopped" ? undefined : findBlockingMachine(sharded, move);
   if (machine !== undefined) return `waiting for ${machineName(machine)}`;

@@ -31,38 +31,38 @@ function isProtectingQuorum({ open, phase }: Restarts): boolean {
 
 function describeRestartProgress(restarts: Restarts): string {
   const { open, turn } = restarts;
-  const who = turn.length > 3 ? `${spellNumber(turn.length)} machines` : formatList(turn.map(machineName));
+  const subject = turn.length > 3 ? `${spellNumber(turn.length)} machines` : formatList(turn.map(machineName));
   if (isProtectingQuorum(restarts)) return "The restart is waiting, because continuing would stop a shard.";
   if (turn.length === 0) return open.length === 0 ? "The restart was cancelled." : "The restart is beginning.";
-  if (isCatchingUp(restarts)) return `The restart waits until ${who} ${hasOrHave(turn)} caught up.`;
-  return `The restart ${open.length === 0 ? "ends with" : "has reached"} ${who}.`;
+  if (isCatchingUp(restarts)) return `The restart waits until ${subject} ${hasOrHave(turn)} caught up.`;
+  return `The restart ${open.length === 0 ? "ends with" : "has reached"} ${subject}.`;
 }
 
 /** The story during a rolling restart while every shard still accepts writes. */
 export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
   const { sharded, dead, paused, machines, facts } = context;
   const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
-  const awaited = {
+  const awaitedContext = {
     dead: dead.filter(isInBatch),
     paused: paused.filter(isInBatch),
     sharded: isCatchUpPartitioned(context, restarts.turn) ? sharded : { ...sharded, cuts: [] },
   };
-  const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaited }) : undefined;
+  const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaitedContext }) : undefined;
   const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
-  const away = describeUnavailableMachines(context);
-  const told = {
+  const unavailableText = describeUnavailableMachines(context);
+  const baseStory = {
     sentence: remedy === undefined ? "A rolling restart is in progress." : "The rolling restart has stalled.",
-    reason: joinReasonsIfShort(away === "" ? "" : `${away}.`, describeRestartProgress(restarts)),
+    reason: joinReasonsIfShort(unavailableText === "" ? "" : `${unavailableText}.`, describeRestartProgress(restarts)),
     ...offerCancel(restarts, "Cancel restart"),
   };
   if (remedy !== undefined) {
     const note = `The restart is abandoned after waiting ${formatDuration(ROLLING_RESTART_TIMEOUT)}.`;
-    return { ...told, explains: "someFailures", question: "How can it continue?", step: remedy, note };
+    return { ...baseStory, explains: "someFailures", question: "How can it continue?", step: remedy, note };
   }
   if ((facts.playbackRate ?? 1) < 1)
-    return { ...told, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };
+    return { ...baseStory, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };
   return {
-    ...told,
+    ...baseStory,
     question: "What is happening inside a shard?",
     step: createShowShardButton(machines.find(isInBatch)?.shards[0] ?? 0),
   };
@@ -73,18 +73,18 @@ export function narrateRestartOutcome({ sharded }: ShardedStoryContext): Story |
   const { lastRestart, commands, requests, shards } = sharded;
   if (lastRestart === undefined || commands.some(({ at }) => at >= lastRestart.to)) return undefined;
   const { from, to, isComplete, failed, lost } = lastRestart;
-  const loss = lost === 0 ? "Nothing was lost." : `${formatWriteCount(lost)} ${lost === 1 ? "was" : "were"} lost.`;
-  const late = lost === 0 ? undefined : describeLateLosses(lastRestart);
-  const worst = Math.max(
+  const lossText = lost === 0 ? "Nothing was lost." : `${formatWriteCount(lost)} ${lost === 1 ? "was" : "were"} lost.`;
+  const lateLossText = lost === 0 ? undefined : describeLateLosses(lastRestart);
+  const longestOutage = Math.max(
     0,
     shards.findIndex(({ counters }) => counters.acknowledgedWritesLost > 0),
   );
   return {
-    sentence: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${loss}`,
+    sentence: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${lossText}`,
     reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} failed.`,
     question: "What is happening inside a shard?",
-    step: createShowShardButton(worst),
-    ...(late && { note: `Of the losses, ${late}` }),
+    step: createShowShardButton(longestOutage),
+    ...(lateLossText && { note: `Of the losses, ${lateLossText}` }),
   };
 }
 

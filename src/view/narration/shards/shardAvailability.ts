@@ -54,13 +54,13 @@ export function assessShardHealth(
   sharded: ShardedClusterFrame,
   shard: number,
   cluster: ClusterConfig,
-  shops: ClientSummaries,
+  clientSummaries: ClientSummaries,
 ): ClusterHealth {
   const replicas = getShardReplicas(sharded, shard);
   return assessClusterHealth(
     {
       replicas,
-      clients: shops,
+      clients: clientSummaries,
       cuts: getShardBlockedLinks(sharded, shard),
       controller: sharded.shards[shard]?.controller,
       metadata: sharded.shards[shard]?.metadata,
@@ -87,15 +87,17 @@ export function keepsLeader(health: ClusterHealth): boolean {
 }
 
 /** True if some client can write to the shard, either now or after its next election. */
-export function acceptsClientWrites(health: ClusterHealth, when: When): boolean {
+export function acceptsClientWrites(health: ClusterHealth, horizon: When): boolean {
   const { clients, cuts, controller } = health.facts;
-  const isHeldFrom = (client: ClientId, copy: ReplicaId): boolean =>
+  const isStuckToOtherReplica = (client: ClientId, replica: ReplicaId): boolean =>
     (controller?.heldClients ?? []).some(
       ({ clientId, replicaId, isReconnecting }) =>
-        clientId === client && (isReconnecting ? when === "now" : replicaId !== copy),
+        clientId === client && (isReconnecting ? horizon === "now" : replicaId !== replica),
     );
-  return findWritableReplicas(health, when).some(({ replicaId }) =>
-    clients.some(({ clientId }) => isConnected(cuts, clientId, replicaId) && !isHeldFrom(clientId, replicaId)),
+  return findWritableReplicas(health, horizon).some(({ replicaId }) =>
+    clients.some(
+      ({ clientId }) => isConnected(cuts, clientId, replicaId) && !isStuckToOtherReplica(clientId, replicaId),
+    ),
   );
 }
 
@@ -118,18 +120,18 @@ export function findLeaderObstacle(
 export function isPartlyReachable(health: ClusterHealth): boolean {
   const { clients, cuts } = health.facts;
   const writable = findWritableReplicas(health, "now");
-  const served = clients.filter(({ clientId }) =>
+  const servedClients = clients.filter(({ clientId }) =>
     writable.some(({ replicaId }) => isConnected(cuts, clientId, replicaId)),
   );
-  return served.length > 0 && served.length < clients.length;
+  return servedClients.length > 0 && servedClients.length < clients.length;
 }
 
 /**
  * True if the shard could complete writes, now or after an election, but no client can reach the replicas that would.
  */
 export function isUnreachableByClients(health: ClusterHealth): boolean {
-  const able = [...findWritableReplicas(health, "now"), ...findWritableReplicas(health, "next")];
-  return able.length > 0 && !able.some((copy) => isReachableByClient(health, copy));
+  const writableReplicas = [...findWritableReplicas(health, "now"), ...findWritableReplicas(health, "next")];
+  return writableReplicas.length > 0 && !writableReplicas.some((replica) => isReachableByClient(health, replica));
 }
 
 /** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
@@ -140,8 +142,12 @@ export function isCatchUpPartitioned(
   return sharded.shards.some(({ copies }, shard) => {
     const health = assessShardHealth(sharded, shard, cluster, facts.clients);
     const sources = findCatchUpSources(health);
-    const there = health.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
-    return sources.some((source) => there.some((one) => !findReachableReplicas(health, source).includes(one)));
+    const hostedReplicas = health.alive.filter((replica) =>
+      machines.some((id) => id === copies[slotOf(replica.replicaId)]?.machine),
+    );
+    return sources.some((source) =>
+      hostedReplicas.some((replica) => !findReachableReplicas(health, source).includes(replica)),
+    );
   });
 }
 
@@ -177,11 +183,11 @@ export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "pauses" |
 export function mapReplicasOnMachines(
   sharded: ShardedClusterFrame,
   ids: readonly MachineId[],
-  change: (copy: ShardReplicaFrame) => ShardReplicaFrame,
+  change: (replica: ShardReplicaFrame) => ShardReplicaFrame,
 ): ShardedClusterFrame {
   const shards = sharded.shards.map((shard) => ({
     ...shard,
-    copies: shard.copies.map((copy) => (ids.some((id) => id === copy.machine) ? change(copy) : copy)),
+    copies: shard.copies.map((replica) => (ids.some((id) => id === replica.machine) ? change(replica) : replica)),
   }));
   return { ...sharded, shards };
 }
@@ -191,9 +197,9 @@ function canSustainLeader(health: ClusterHealth): boolean {
   const { config, rules, facts } = health;
   if (facts.controller === undefined) return true;
   return findWritableReplicas(health, "now").some((leader) => {
-    const storing = findStoringReplicas(health, leader);
-    const keepsLease = config.controller?.lease === undefined || rules.canKeepLeading(storing, leader.replicaId);
-    return keepsLease && storing.length > minFollowersOf(config);
+    const storingIds = findStoringReplicas(health, leader);
+    const keepsLease = config.controller?.lease === undefined || rules.canKeepLeading(storingIds, leader.replicaId);
+    return keepsLease && storingIds.length > minFollowersOf(config);
   });
 }
 
@@ -201,16 +207,20 @@ function canSustainLeader(health: ClusterHealth): boolean {
 function predictShardImpacts(
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
-  shops: ClientSummaries,
-  dead: readonly MachineId[],
+  clientSummaries: ClientSummaries,
+  failingMachines: readonly MachineId[],
   zone?: string,
 ): readonly ShardImpact[] {
-  const after = mapReplicasOnMachines(supposeShardedController(sharded, { stopped: dead, zone }), dead, (copy) => ({
-    ...copy,
-    alive: false,
-  }));
-  return after.shards.map((_, shard) => {
-    const health = assessShardHealth(after, shard, cluster, shops);
+  const frameAfter = mapReplicasOnMachines(
+    supposeShardedController(sharded, { stopped: failingMachines, zone }),
+    failingMachines,
+    (replica) => ({
+      ...replica,
+      alive: false,
+    }),
+  );
+  return frameAfter.shards.map((_, shard) => {
+    const health = assessShardHealth(frameAfter, shard, cluster, clientSummaries);
     if (!health.alive.some(isResponsive)) return "silent";
     if (acceptsClientWrites(health, "now") && canSustainLeader(health)) return "same";
     if (!acceptsClientWrites(health, "next")) return "stuck";
@@ -233,8 +243,8 @@ export interface OutageForecast {
 }
 
 /** Returns the indexes of the shards that would no longer accept writes. */
-export function listStoppedShards(fates: readonly ShardImpact[]): readonly number[] {
-  return fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));
+export function listStoppedShards(impacts: readonly ShardImpact[]): readonly number[] {
+  return impacts.flatMap((impact, shard) => (impact === "stuck" || impact === "silent" ? [shard] : []));
 }
 
 /**
@@ -243,33 +253,37 @@ export function listStoppedShards(fates: readonly ShardImpact[]): readonly numbe
 export function predictOutage(
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
-  shops: ClientSummaries,
+  clientSummaries: ClientSummaries,
   previewedChange: HypotheticalChange | undefined,
 ): OutageForecast | undefined {
   if (previewedChange?.what === "dark") {
     const { zone } = previewedChange;
     const machines = getRunningMachinesInZone(sharded, zone);
-    const fates = predictShardImpacts(sharded, cluster, shops, machines, zone);
-    return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
+    const impacts = predictShardImpacts(sharded, cluster, clientSummaries, machines, zone);
+    return machines.length === 0
+      ? undefined
+      : { machines, zone, fates: impacts, seconds: [], pairs: { all: 0, bad: 0 } };
   }
   const machine = previewedChange?.what === "dies" ? previewedChange.machine : undefined;
-  const up = summarizeMachines(sharded)
+  const runningIds = summarizeMachines(sharded)
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);
-  if (machine === undefined || !up.includes(machine)) return undefined;
-  const already = listStoppedShards(predictShardImpacts(sharded, cluster, shops, []));
-  const stoppedBy = (pair: readonly MachineId[]) =>
-    listStoppedShards(predictShardImpacts(sharded, cluster, shops, pair)).filter((shard) => !already.includes(shard));
-  const pairs = up.flatMap((one, at) =>
-    up.slice(at + 1).map((other) => ({ pair: [one, other], stopped: stoppedBy([one, other]) })),
+  if (machine === undefined || !runningIds.includes(machine)) return undefined;
+  const alreadyStopped = listStoppedShards(predictShardImpacts(sharded, cluster, clientSummaries, []));
+  const shardsStoppedBy = (pair: readonly MachineId[]) =>
+    listStoppedShards(predictShardImpacts(sharded, cluster, clientSummaries, pair)).filter(
+      (shard) => !alreadyStopped.includes(shard),
+    );
+  const pairs = runningIds.flatMap((first, index) =>
+    runningIds.slice(index + 1).map((second) => ({ pair: [first, second], stopped: shardsStoppedBy([first, second]) })),
   );
   return {
     machines: [machine],
     zone: undefined,
-    fates: predictShardImpacts(sharded, cluster, shops, [machine]),
+    fates: predictShardImpacts(sharded, cluster, clientSummaries, [machine]),
     seconds: pairs.flatMap(({ pair, stopped }) => {
-      const other = pair.find((id) => id !== machine);
-      return pair.includes(machine) && other !== undefined ? [{ machine: other, stopped }] : [];
+      const otherMachine = pair.find((id) => id !== machine);
+      return pair.includes(machine) && otherMachine !== undefined ? [{ machine: otherMachine, stopped }] : [];
     }),
     pairs: { all: pairs.length, bad: pairs.filter(({ stopped }) => stopped.length > 0).length },
   };

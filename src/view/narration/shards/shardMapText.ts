@@ -29,38 +29,42 @@ export interface ShardMapSearch {
   readonly nearest: readonly NearItem[];
 }
 
-function has(items: readonly { readonly id: string }[], id: string): boolean {
+function includesItem(items: readonly { readonly id: string }[], id: string): boolean {
   return items.some((item) => item.id === id);
 }
 
 /** The true nearest items that the answer lacks because it has an outdated or deleted item in their place. */
-function displacedIn({ truth = [], missing = [], neighbours }: MergedAnswer): readonly ItemInShard[] {
-  const wrong = neighbours.filter(({ id, fault }) => fault !== undefined && !has(truth, id)).length;
-  const absent = truth.filter(({ id }) => !has(neighbours, id) && !has(missing, id));
-  return absent.slice(Math.max(0, absent.length - wrong));
+function findDisplacedItems({ truth = [], missing = [], neighbours }: MergedAnswer): readonly ItemInShard[] {
+  const wrongCount = neighbours.filter(({ id, fault }) => fault !== undefined && !includesItem(truth, id)).length;
+  const absentItems = truth.filter(({ id }) => !includesItem(neighbours, id) && !includesItem(missing, id));
+  return absentItems.slice(Math.max(0, absentItems.length - wrongCount));
 }
 
 /** The search with this answer, as if it had asked the `nprobe` nearest shards, or all if that is undefined. */
 export function analyzeShardedSearch(answer: MergedAnswer, nprobe: number | undefined): ShardMapSearch {
   const { near, parts, truth = [], missing = [], neighbours } = answer;
   if (answer.outcome === "skipped") return { answer, asked: [], isReal: true, nearest: [] };
-  const heard = parts.map(({ shard }) => shard);
-  const order = near?.map(({ shard }) => shard) ?? heard;
+  const respondingShards = parts.map(({ shard }) => shard);
+  const shardsByDistance = near?.map(({ shard }) => shard) ?? respondingShards;
   // A prediction needs each shard's distance from the query.
-  const isReal = near === undefined || (nprobe ?? order.length) === heard.length;
-  const asked = isReal ? order.filter((shard) => heard.includes(shard)) : order.slice(0, nprobe);
-  const displaced = displacedIn(answer);
+  const isActualSearch = near === undefined || (nprobe ?? shardsByDistance.length) === respondingShards.length;
+  const probedShards = isActualSearch
+    ? shardsByDistance.filter((shard) => respondingShards.includes(shard))
+    : shardsByDistance.slice(0, nprobe);
+  const displacedItems = findDisplacedItems(answer);
   const faultOf = ({ id, shard }: ItemInShard): NearItem["fault"] => {
-    if (!asked.includes(shard)) return "notAsked";
-    const why = missing.find((lacked) => lacked.id === id)?.why;
-    if (why !== undefined) return why === "notAsked" ? undefined : why;
-    if (has(displaced, id)) return "displaced";
-    return neighbours.some((found) => found.id === id && found.fault === "outdated") ? "outdated" : undefined;
+    if (!probedShards.includes(shard)) return "notAsked";
+    const missReason = missing.find((missedItem) => missedItem.id === id)?.why;
+    if (missReason !== undefined) return missReason === "notAsked" ? undefined : missReason;
+    if (includesItem(displacedItems, id)) return "displaced";
+    return neighbours.some((neighbour) => neighbour.id === id && neighbour.fault === "outdated")
+      ? "outdated"
+      : undefined;
   };
   return {
     answer,
-    asked,
-    isReal: isReal && !isShardPreview(answer),
+    asked: probedShards,
+    isReal: isActualSearch && !isShardPreview(answer),
     nearest: truth.map(({ id, shard }) => ({ id, shard, fault: faultOf({ id, shard }) })),
   };
 }
@@ -86,8 +90,8 @@ export function describeShardProbe(shard: number, { asked, isReal, answer }: Sha
     answer.parts.some((part) => part.shard === shard && part.outcome === "omitted")
   )
     return "left out";
-  const not = asked.includes(shard) ? "" : "not ";
-  return isReal ? `${not}queried` : `would ${not}be queried`;
+  const negation = asked.includes(shard) ? "" : "not ";
+  return isReal ? `${negation}queried` : `would ${negation}be queried`;
 }
 
 /** True if every probed shard holds a true neighbour, so that zooming in on the neighbours shows all those shards. */
@@ -101,51 +105,51 @@ function formatItemShards(items: readonly NearItem[]): string {
 
 /** The state of `items`, all with the same fault, as the end of a sentence: "are in B and C". */
 function stateOf(items: readonly NearItem[]): string {
-  const isOne = items.length === 1;
-  const [were, homes] = [isOne ? "was" : "were", formatItemShards(items)];
+  const isSingular = items.length === 1;
+  const [wasOrWere, homes] = [isSingular ? "was" : "were", formatItemShards(items)];
   switch (items[0]?.fault) {
     case "silent":
-      return `${isOne ? "is" : "are"} in ${homes}, which did not respond`;
+      return `${isSingular ? "is" : "are"} in ${homes}, which did not respond`;
     case "omitted":
-      return `${isOne ? "is" : "are"} in ${homes}, which the search left out`;
+      return `${isSingular ? "is" : "are"} in ${homes}, which the search left out`;
     case "missing":
-      return `${were} not replicated yet`;
+      return `${wasOrWere} not replicated yet`;
     case "unsearchable":
-      return `${were} not searchable yet`;
+      return `${wasOrWere} not searchable yet`;
     case "skipped":
-      return `${were} missed by the index`;
+      return `${wasOrWere} missed by the index`;
     case "outdated":
-      return isOne ? "is stale" : "are stale";
+      return isSingular ? "is stale" : "are stale";
     case "displaced":
-      return `${were} displaced by wrong items`;
+      return `${wasOrWere} displaced by wrong items`;
     default:
-      return `${isOne ? "is" : "are"} in ${homes}`;
+      return `${isSingular ? "is" : "are"} in ${homes}`;
   }
 }
 
 /** The subject for all `count` nearest items: "It", "Both", "All five". */
-function allOf(count: number): string {
+function formatAllSubject(count: number): string {
   if (count === 1) return "It";
   return count === 2 ? "Both" : `All ${spellNumber(count)}`;
 }
 
 /** A sentence about the items that are missing or outdated in the answer: "The other two are in B and C." */
-function faultSentence(away: readonly NearItem[], found: number): string {
-  const faults = [...new Set(away.map(({ fault }) => fault))];
+function faultSentence(missedItems: readonly NearItem[], foundCount: number): string {
+  const faults = [...new Set(missedItems.map(({ fault }) => fault))];
   if (faults.length === 1) {
-    return `${found === 0 ? allOf(away.length) : `The other ${spellNumber(away.length)}`} ${stateOf(away)}.`;
+    return `${foundCount === 0 ? formatAllSubject(missedItems.length) : `The other ${spellNumber(missedItems.length)}`} ${stateOf(missedItems)}.`;
   }
   const states = faults.map((fault) => {
-    const items = away.filter((item) => item.fault === fault);
+    const items = missedItems.filter((item) => item.fault === fault);
     return `${spellNumber(items.length)} ${stateOf(items)}`;
   });
   return `${capitalize(states.join("; "))}.`;
 }
 
 /** The number of nearest items that are found: "all five", "two of five", "none of five". */
-function describeFound(found: number, wanted: number): string {
-  if (found === wanted) return wanted === 2 ? "both" : `all ${spellNumber(wanted)}`;
-  return `${found === 0 ? "none" : spellNumber(found)} of ${spellNumber(wanted)}`;
+function formatFoundCount(foundCount: number, wantedCount: number): string {
+  if (foundCount === wantedCount) return wantedCount === 2 ? "both" : `all ${spellNumber(wantedCount)}`;
+  return `${foundCount === 0 ? "none" : spellNumber(foundCount)} of ${spellNumber(wantedCount)}`;
 }
 
 /** Two short sentences: the cost and the result of the search, and the shards of the items that it missed. */
@@ -156,14 +160,17 @@ export function formatShardMapTitle(search: ShardMapSearch): readonly [string, s
   const story = isShardPreview(answer) ? narrateShardPreview(answer) : undefined;
   if (story !== undefined) return [story.sentence, story.reason];
   if (nearest.length === 0) return [`${shards} queried.`, `${capitalize(describeShardResponses(answer))}.`];
-  const away = nearest.filter(({ fault }) => fault !== undefined);
-  const found = nearest.length - away.length;
+  const missedItems = nearest.filter(({ fault }) => fault !== undefined);
+  const foundCount = nearest.length - missedItems.length;
   const homes = `${nearest.length === 1 ? "It is" : "The nearest are"} in ${formatItemShards(nearest)}.`;
-  const second = away.length > 0 ? faultSentence(away, found) : homes;
+  const second = missedItems.length > 0 ? faultSentence(missedItems, foundCount) : homes;
   if (nearest.length === 1) {
-    const not = found === 0 ? "not " : "";
-    return [isReal ? `${shards} queried, the nearest ${not}found.` : `${shards} would ${not}find the nearest.`, second];
+    const negation = foundCount === 0 ? "not " : "";
+    return [
+      isReal ? `${shards} queried, the nearest ${negation}found.` : `${shards} would ${negation}find the nearest.`,
+      second,
+    ];
   }
-  const finds = describeFound(found, nearest.length);
-  return [isReal ? `${shards} queried, ${finds} found.` : `${shards} would find ${finds}.`, second];
+  const foundText = formatFoundCount(foundCount, nearest.length);
+  return [isReal ? `${shards} queried, ${foundText} found.` : `${shards} would find ${foundText}.`, second];
 }

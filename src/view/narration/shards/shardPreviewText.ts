@@ -31,17 +31,17 @@ function describeFaults(parts: readonly PreviewPart[]): string {
   return [...new Set(faults.map(({ state }) => state))].map(describe).join(", and ");
 }
 
-function describeAbsence(absent: readonly PreviewPart[]): string {
-  if (absent.every(({ waits }) => waits)) return `${formatShards(absent)} cannot answer yet`;
-  const isOmitted = absent.every(({ outcome }) => outcome === "omitted");
-  return `${formatShards(absent)} ${isOmitted ? "would be silently left out" : "would not answer"}`;
+function describeAbsence(absentParts: readonly PreviewPart[]): string {
+  if (absentParts.every(({ waits }) => waits)) return `${formatShards(absentParts)} cannot answer yet`;
+  const isOmitted = absentParts.every(({ outcome }) => outcome === "omitted");
+  return `${formatShards(absentParts)} ${isOmitted ? "would be silently left out" : "would not answer"}`;
 }
 
 function describeCost(preview: ShardPreview): string {
   const { outcome, parts, missing = [], truth = [] } = preview;
   if (outcome === "none") {
-    const hasPart = parts.some((part) => part.outcome === "answered");
-    return hasPart ? "Partial answers are off, so the search would fail." : "The search would fail.";
+    const hasAnyAnswer = parts.some((part) => part.outcome === "answered");
+    return hasAnyAnswer ? "Partial answers are off, so the search would fail." : "The search would fail.";
   }
   const count = missing.filter(({ why }) => why === "silent" || why === "omitted").length;
   const verb = listAbsentParts(preview).every(({ waits }) => waits) ? "delays" : "costs";
@@ -56,22 +56,22 @@ export function formatAnsweringShards(preview: ShardPreview, count: number): str
 
 /** Follows "Preview:". `count` includes the shards that the search does not query. */
 export function describeShardPreview(preview: ShardPreview, count: number): string {
-  const absent = listAbsentParts(preview);
+  const absentParts = listAbsentParts(preview);
   const source = `${shownName(preview.client)} would hear from ${formatAnsweringShards(preview, count)}.`;
-  if (absent.length === 0) {
+  if (absentParts.length === 0) {
     const faults = describeFaults(preview.parts);
     return faults === "" ? source : `${source} ${faults}, but other replicas answer.`;
   }
-  const faults = describeFaults(absent);
-  const explained = absent.find(({ reason }) => reason !== undefined);
-  const place = explained && absent.length > 1 ? `In ${shardName(explained.shard)}, ` : "";
-  const reason = explained ? ` ${place}${explained.reason}` : "";
-  return `${describeAbsence(absent)}${faults && `: ${faults}`}.${reason} ${describeCost(preview)}`;
+  const faults = describeFaults(absentParts);
+  const explainedPart = absentParts.find(({ reason }) => reason !== undefined);
+  const shardPrefix = explainedPart && absentParts.length > 1 ? `In ${shardName(explainedPart.shard)}, ` : "";
+  const reason = explainedPart ? ` ${shardPrefix}${explainedPart.reason}` : "";
+  return `${describeAbsence(absentParts)}${faults && `: ${faults}`}.${reason} ${describeCost(preview)}`;
 }
 
 /** The headline for a preview that lacks shards. A wait is usually too brief for one. */
 export function narrateShardPreview(preview: ShardPreview): Story | undefined {
-  const absent = listAbsentParts(preview);
-  if (absent.every(({ waits }) => waits)) return undefined;
-  return { sentence: `${describeAbsence(absent)}.`, reason: describeCost(preview) };
+  const absentParts = listAbsentParts(preview);
+  if (absentParts.every(({ waits }) => waits)) return undefined;
+  return { sentence: `${describeAbsence(absentParts)}.`, reason: describeCost(preview) };
 }

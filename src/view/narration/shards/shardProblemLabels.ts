@@ -43,8 +43,8 @@ const LEADER_OBSTACLE_LABELS = {
 
 function labelShardProblem(health: ClusterHealth): string | undefined {
   if (acceptsClientWrites(health, "now")) return undefined;
-  const wait = findLeaderObstacle(health);
-  if (wait !== undefined) return LEADER_OBSTACLE_LABELS[wait];
+  const leaderObstacle = findLeaderObstacle(health);
+  if (leaderObstacle !== undefined) return LEADER_OBSTACLE_LABELS[leaderObstacle];
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
   const { controller, metadata } = health.facts;
   const running = listReplicaIds(health.alive.filter(isResponsive));
@@ -55,28 +55,30 @@ function labelShardProblem(health: ClusterHealth): string | undefined {
     return obstacle === undefined ? "too few in sync" : obstacle === "leader" ? "out of sync" : "no controller";
   }
   const { alive, total } = health;
-  const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
-  if (metadata === undefined && (canElectWritableLeader(health) || most === total)) return "no leader";
+  const maxAcks = Math.max(0, ...alive.map((replica) => countAvailableAcks(health, asNextLeader(health, replica))));
+  if (metadata === undefined && (canElectWritableLeader(health) || maxAcks === total)) return "no leader";
   // Replicas can also be up but unable to acknowledge, for example behind a partition.
-  return `${most} of ${total}${most === alive.length ? " up" : ""}`;
+  return `${maxAcks} of ${total}${maxAcks === alive.length ? " up" : ""}`;
 }
 
-function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): string | undefined {
-  if (!copy.alive) return undefined;
-  if (copy.conditions.paused) return "paused";
-  if (copy.conditions.refusesWrites && copy.role !== "leader") return "rejects";
+function labelReplicaProblem(health: ClusterHealth, replica: ReplicaSummary): string | undefined {
+  if (!replica.alive) return undefined;
+  if (replica.conditions.paused) return "paused";
+  if (replica.conditions.refusesWrites && replica.role !== "leader") return "rejects";
   const { controller } = health.facts;
   if (controller !== undefined) {
-    if (copy.role === "leader" && copy.replicaId !== controller.assignment.leader) return "deposed";
-    return controller.connected.length > 0 && !controller.connected.includes(copy.replicaId) ? "isolated" : undefined;
+    if (replica.role === "leader" && replica.replicaId !== controller.assignment.leader) return "deposed";
+    return controller.connected.length > 0 && !controller.connected.includes(replica.replicaId)
+      ? "isolated"
+      : undefined;
   }
-  if (copy.quarantined) return "no vote";
-  if (copy.role === "leader" && canAcknowledgeWrites(health, copy)) return undefined;
-  const awake = health.alive.filter(isResponsive);
-  const group = findReachableReplicas(health, copy).filter(isResponsive).length;
-  if (group < awake.length && group < health.majority) return "isolated";
+  if (replica.quarantined) return "no vote";
+  if (replica.role === "leader" && canAcknowledgeWrites(health, replica)) return undefined;
+  const responsiveReplicas = health.alive.filter(isResponsive);
+  const group = findReachableReplicas(health, replica).filter(isResponsive).length;
+  if (group < responsiveReplicas.length && group < health.majority) return "isolated";
   if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
-  if (copy.conditions.lacksMetadata) return undefined;
+  if (replica.conditions.lacksMetadata) return undefined;
   return group === 1 ? "alone" : "too few";
 }
 
@@ -89,15 +91,15 @@ export function isSurvivorLabel(label: string): boolean {
 export function diagnoseShards(
   sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
-  shops: ClientSummaries,
+  clientSummaries: ClientSummaries,
 ): readonly ShardProblems[] {
   return sharded.shards.map(({ copies }, shard) => {
-    const health = assessShardHealth(sharded, shard, cluster, shops);
+    const health = assessShardHealth(sharded, shard, cluster, clientSummaries);
     const voters = copies.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
     return {
       why: labelShardProblem(health),
       works: isShardWritable(health),
-      copies: voters.map((copy) => copy && labelReplicaProblem(health, copy)),
+      copies: voters.map((replica) => replica && labelReplicaProblem(health, replica)),
     };
   });
 }

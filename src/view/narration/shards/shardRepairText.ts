@@ -20,10 +20,12 @@ import { spellQuantity } from "../storyPhrases.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";
 
 /** Whole seconds until the next missing replica is replaced. Undefined if all are already due or blocked. */
-export function secondsUntilRepair(missing: readonly MissingReplica[], now: Micros): number | undefined {
-  const due = missing.filter(({ givenUpAt, obstacle }) => givenUpAt > now && obstacle === undefined);
-  if (due.length === 0) return undefined;
-  return Math.ceil(Math.min(...due.map(({ givenUpAt }) => toSeconds(givenUpAt))) - toSeconds(now));
+export function secondsUntilRepair(missingReplicas: readonly MissingReplica[], now: Micros): number | undefined {
+  const scheduledRepairs = missingReplicas.filter(
+    ({ givenUpAt, obstacle }) => givenUpAt > now && obstacle === undefined,
+  );
+  if (scheduledRepairs.length === 0) return undefined;
+  return Math.ceil(Math.min(...scheduledRepairs.map(({ givenUpAt }) => toSeconds(givenUpAt))) - toSeconds(now));
 }
 
 /** The fraction of the data that a replacement replica has received, according to the leader. */
@@ -35,53 +37,57 @@ export function getRebuildProgress({ copies, leader }: ShardFrame, { copy }: Reb
 
 /** A short label that says when a shard's missing replica will be replaced. */
 export function describeRepairStatus({ missing, rebuilds }: ShardedClusterFrame, shard: number, now: Micros): string {
-  if (rebuilds.some((one) => one.shard === shard && one.phase !== "calledOff")) return "rebuilding";
-  const own = missing.filter((one) => one.shard === shard);
-  const left = secondsUntilRepair(own, now);
-  if (left !== undefined) return `new in ${left} s`;
-  const [first] = own;
+  if (rebuilds.some((rebuild) => rebuild.shard === shard && rebuild.phase !== "calledOff")) return "rebuilding";
+  const missingInShard = missing.filter((replica) => replica.shard === shard);
+  const secondsLeft = secondsUntilRepair(missingInShard, now);
+  if (secondsLeft !== undefined) return `new in ${secondsLeft} s`;
+  const [first] = missingInShard;
   if (first === undefined) return "";
   return first.obstacle === undefined ? "queued" : first.obstacle === "room" ? "no machine" : "blocked";
 }
 
-function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, healAfter: Micros): string {
-  const growing = [...new Set(rebuilds.filter(({ phase }) => phase !== "calledOff").map(({ to }) => to))];
-  const where = formatList(growing.sort((a, b) => a - b).map(machineName));
-  if (growing.length > 0)
-    return growing.length > 3 ? "Replicas are being rebuilt." : `Replicas are being rebuilt on ${where}.`;
+function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, repairDelay: Micros): string {
+  const targetMachines = [...new Set(rebuilds.filter(({ phase }) => phase !== "calledOff").map(({ to }) => to))];
+  const targetNames = formatList(targetMachines.sort((a, b) => a - b).map(machineName));
+  if (targetMachines.length > 0)
+    return targetMachines.length > 3 ? "Replicas are being rebuilt." : `Replicas are being rebuilt on ${targetNames}.`;
   const isBlocked = missing.length > 0 && missing.every(({ obstacle }) => obstacle !== undefined);
-  if (!isBlocked) return `An unresponsive replica is replaced after ${formatDuration(healAfter)}.`;
+  if (!isBlocked) return `An unresponsive replica is replaced after ${formatDuration(repairDelay)}.`;
   return missing.some(({ obstacle }) => obstacle === "room")
     ? "No machine can take a new replica."
     : "No replica can be rebuilt.";
 }
 
 /**
- * Describes the risk while the machines `away` are unavailable but all shards accept writes. Undefined if repair is
+ * Describes the risk while the machines `unavailableMachines` are unavailable but all shards accept writes. Undefined if repair is
  * disabled.
  */
 export function describeUnderReplication(
   sharded: ShardedClusterFrame,
   config: RunConfig,
-  away: readonly MachineId[],
+  unavailableMachines: readonly MachineId[],
 ): string | undefined {
-  const healAfter = healingTime({ ...config, shards: sharded.config });
-  if (healAfter === undefined) return undefined;
-  const all = sharded.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
-  const short = all.filter(({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount));
-  if (short.length === 0) {
-    const { length } = sharded.rebuilt.filter(({ from }) => away.includes(from));
-    const made = capitalize(spellQuantity(length, "replica was", "replicas were"));
-    return `Every shard is fully replicated.${length === 0 ? "" : ` ${made} rebuilt.`}`;
+  const repairDelay = healingTime({ ...config, shards: sharded.config });
+  if (repairDelay === undefined) return undefined;
+  const strengths = sharded.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
+  const underReplicated = strengths.filter(
+    ({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount),
+  );
+  if (underReplicated.length === 0) {
+    const { length } = sharded.rebuilt.filter(({ from }) => unavailableMachines.includes(from));
+    const rebuiltText = capitalize(spellQuantity(length, "replica was", "replicas were"));
+    return `Every shard is fully replicated.${length === 0 ? "" : ` ${rebuiltText} rebuilt.`}`;
   }
-  const brink = short.filter(({ together, needed }) => together <= needed).map(({ name }) => name);
-  const isAny = brink.length === all.length && all.length > 2;
-  const danger =
-    brink.length === 0
-      ? `${capitalize(spellQuantity(short.length, "shard is", "shards are"))} missing a replica.`
-      : `One more failure can stop ${isAny ? "any shard" : formatList(brink, "or")}.`;
-  const hasSilent = short.some(({ together, voters }) => together < voters);
-  return hasSilent || sharded.rebuilds.length > 0 ? `${danger} ${describeUpcomingRepairs(sharded, healAfter)}` : danger;
+  const atRiskNames = underReplicated.filter(({ together, needed }) => together <= needed).map(({ name }) => name);
+  const areAllAtRisk = atRiskNames.length === strengths.length && strengths.length > 2;
+  const riskText =
+    atRiskNames.length === 0
+      ? `${capitalize(spellQuantity(underReplicated.length, "shard is", "shards are"))} missing a replica.`
+      : `One more failure can stop ${areAllAtRisk ? "any shard" : formatList(atRiskNames, "or")}.`;
+  const hasUnreachableVoter = underReplicated.some(({ together, voters }) => together < voters);
+  return hasUnreachableVoter || sharded.rebuilds.length > 0
+    ? `${riskText} ${describeUpcomingRepairs(sharded, repairDelay)}`
+    : riskText;
 }
 
 /** The repairs that would follow the failure of some machines. */
@@ -94,47 +100,59 @@ export interface RepairForecast {
   readonly isComplete: boolean;
 }
 
-/** Predicts the repairs if the machines `dying` failed. Undefined if repair is disabled. */
+/** Predicts the repairs if the machines `failingMachines` failed. Undefined if repair is disabled. */
 export function predictRepairs(
   sharded: ShardedClusterFrame,
   config: RunConfig,
-  dying: readonly MachineId[],
+  failingMachines: readonly MachineId[],
 ): RepairForecast | undefined {
-  const healAfter = healingTime({ ...config, shards: sharded.config });
-  if (healAfter === undefined) return undefined;
-  const now = getPlacementState(sharded);
-  const { shards } = supposeShardedController(sharded, { stopped: dying });
-  const missing = now.table.flatMap((places, shard) => {
-    const lost = places.flatMap((machine, slot) => {
-      const isMissing = sharded.missing.some((one) => one.shard === shard && slotOf(one.copy) === slot);
-      return machine && (isMissing || dying.includes(machine)) ? [{ shard, copy: replicaId(slot + 1), machine }] : [];
+  const repairDelay = healingTime({ ...config, shards: sharded.config });
+  if (repairDelay === undefined) return undefined;
+  const placementState = getPlacementState(sharded);
+  const { shards } = supposeShardedController(sharded, { stopped: failingMachines });
+  const missing = placementState.table.flatMap((placement, shard) => {
+    const lostReplicas = placement.flatMap((machine, slot) => {
+      const isMissing = sharded.missing.some((replica) => replica.shard === shard && slotOf(replica.copy) === slot);
+      return machine && (isMissing || failingMachines.includes(machine))
+        ? [{ shard, copy: replicaId(slot + 1), machine }]
+        : [];
     });
     const { controller, copies = [] } = shards[shard] ?? {};
     const running = copies.flatMap(({ alive, status, machine }, slot) =>
-      alive && !status.conditions.paused && !dying.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
+      alive && !status.conditions.paused && !failingMachines.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
     );
     const { voters = 0 } = sharded.shards[shard]?.strength ?? {};
-    const isLearning = (one: Rebuild) => one.shard === shard && one.phase === "learns" && !dying.includes(one.to);
-    const hasMajority = voters - lost.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
+    const isLearning = (rebuild: Rebuild) =>
+      rebuild.shard === shard && rebuild.phase === "learns" && !failingMachines.includes(rebuild.to);
+    const hasMajority =
+      voters - lostReplicas.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
     const obstacle = controller
       ? findControllerObstacle(controller, running)
       : hasMajority
         ? undefined
         : ("majority" as const);
-    return lost.map((one) => ({ ...one, obstacle }));
+    return lostReplicas.map((replica) => ({ ...replica, obstacle }));
   });
-  const reaches = (from: MachineId, to: MachineId) => !dying.includes(to) && now.reaches(from, to);
-  const placing = { ...sharded.config, seed: config.seed, copies: config.cluster.replicaCount };
-  const newCopies = diffPlacements(now.table, placeMissingReplicas(placing, { ...now, missing, reaches }));
-  const hit = missing.filter(({ machine }) => dying.includes(machine));
+  const reaches = (from: MachineId, to: MachineId) => !failingMachines.includes(to) && placementState.reaches(from, to);
+  const placementConfig = { ...sharded.config, seed: config.seed, copies: config.cluster.replicaCount };
+  const replacements = diffPlacements(
+    placementState.table,
+    placeMissingReplicas(placementConfig, { ...placementState, missing, reaches }),
+  );
+  const hit = missing.filter(({ machine }) => failingMachines.includes(machine));
   const homeOf = ({ shard, machine }: (typeof hit)[number]) =>
-    newCopies.find((one) => one.shard === shard && one.from === machine)?.to;
-  const outlooks = sharded.shards.map((_, shard) => {
-    const own = hit.filter((one) => one.shard === shard);
-    const homes = own.flatMap((one) => homeOf(one) ?? []);
-    if (own.length === 0) return undefined;
-    if (homes.length === own.length) return `rebuilt on ${formatList(homes.map(machineName))}`;
-    return own.some(({ obstacle }) => obstacle !== undefined) ? "cannot rebuild" : "no spare machine";
+    replacements.find((replica) => replica.shard === shard && replica.from === machine)?.to;
+  const repairLabels = sharded.shards.map((_, shard) => {
+    const affectedInShard = hit.filter((replica) => replica.shard === shard);
+    const homes = affectedInShard.flatMap((replica) => homeOf(replica) ?? []);
+    if (affectedInShard.length === 0) return undefined;
+    if (homes.length === affectedInShard.length) return `rebuilt on ${formatList(homes.map(machineName))}`;
+    return affectedInShard.some(({ obstacle }) => obstacle !== undefined) ? "cannot rebuild" : "no spare machine";
   });
-  return { healAfter, newCopies, outlooks, isComplete: hit.every((one) => homeOf(one) !== undefined) };
+  return {
+    healAfter: repairDelay,
+    newCopies: replacements,
+    outlooks: repairLabels,
+    isComplete: hit.every((replica) => homeOf(replica) !== undefined),
+  };
 }

@@ -13,6 +13,10 @@ function hasUrgentNews({ strength, leader, leaderships, counters, doomedWrites }
 
 /** A wrong vector keeps the headline. Otherwise a failure or a loss takes it. */
 export function narrateShardResult(state: ViewState, { sentence, reason, isWrong }: ResultStory): Story {
-  const news = !isWrong && state.sharded?.shards.some(hasUrgentNews) ? selectShardedStory(state) : undefined;
-  return { sentence: news?.sentence ?? sentence, reason, ...(news?.warnsOfLoss && { warnsOfLoss: true }) };
+  const urgentStory = !isWrong && state.sharded?.shards.some(hasUrgentNews) ? selectShardedStory(state) : undefined;
+  return {
+    sentence: urgentStory?.sentence ?? sentence,
+    reason,
+    ...(urgentStory?.warnsOfLoss && { warnsOfLoss: true }),
+  };
 }

@@ -10,24 +10,28 @@ import { assessShardHealth, type ShardedStoryContext } from "./shardAvailability
 import { pickBestRecoveryButton } from "./shardedStoryButtons.ts";
 
 /** A machine that is busy for this share of the time has no capacity left to shorten its queue. */
-const SATURATED_SHARE = 0.9;
+const SATURATED_BUSY_FRACTION = 0.9;
 
-/** Considers the shard `only`, or else the whole cluster. */
-export function assessShardedExperience(context: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
+/** Considers the shard `onlyShard`, or else the whole cluster. */
+export function assessShardedExperience(
+  context: ShardedStoryContext,
+  run: RunConfig,
+  onlyShard?: number,
+): ClientExperience {
   const { sharded, cluster, facts } = context;
-  const shards = only === undefined ? sharded.shards.map((_, shard) => shard) : [only];
-  const copies = shards.flatMap((shard) => sharded.shards[shard]?.copies ?? []);
+  const shards = onlyShard === undefined ? sharded.shards.map((_, shard) => shard) : [onlyShard];
+  const shardReplicas = shards.flatMap((shard) => sharded.shards[shard]?.copies ?? []);
   return {
     run,
-    requests: ((only === undefined ? undefined : sharded.shards[only]) ?? sharded).requests,
+    requests: ((onlyShard === undefined ? undefined : sharded.shards[onlyShard]) ?? sharded).requests,
     now: facts.virtualNow,
     changedAt: later(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
     reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(later, ZERO),
     groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
     hosts: sharded.machines.flatMap(({ id, isUp, isPaused, busy }) => {
-      const conditions = copies.find(({ machine }) => machine === id)?.status.conditions;
+      const conditions = shardReplicas.find(({ machine }) => machine === id)?.status.conditions;
       if (conditions === undefined || !isUp || isPaused) return [];
-      return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_SHARE };
+      return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_BUSY_FRACTION };
     }),
     recovery: pickBestRecoveryButton(context),
     showQueues: undefined,
@@ -37,11 +41,12 @@ export function assessShardedExperience(context: ShardedStoryContext, run: RunCo
 /** A search that some shard fails to answer still succeeds, so the cluster's own count does not reveal it. */
 export function putShardedClientsFirst(story: Story, context: ShardedStoryContext, run: RunConfig): Story {
   const experience = assessShardedExperience(context, run);
-  const told = putFailingClientsFirst(story, experience);
+  const clientsFirstStory = putFailingClientsFirst(story, experience);
   const [searches] = context.sharded.shards
     .map(({ requests }) => requests.searches)
     .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
-  if (told !== story || story.explains === "writeOutage" || searches === undefined) return told;
+  if (clientsFirstStory !== story || story.explains === "writeOutage" || searches === undefined)
+    return clientsFirstStory;
   const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
   return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };
 }

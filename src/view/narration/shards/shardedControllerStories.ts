@@ -49,11 +49,11 @@ function offerSkip(
       note: `The controller's members elect one to lead it${cluster.controller?.keepsTimers ? "" : ", which restarts its timeouts"}.`,
       step: createSkipButton(election, facts.virtualNow),
     };
-  const all = listShardCountdowns(sharded).filter(({ shard }) => shards?.includes(shard) ?? true);
-  const [first] = all;
+  const shardCountdowns = listShardCountdowns(sharded).filter(({ shard }) => shards?.includes(shard) ?? true);
+  const [first] = shardCountdowns;
   if (first === undefined || cluster.controller === undefined) return undefined;
   const roundEnd = first.endsAt + cluster.controller.pingInterval;
-  const last = all.findLast(({ kind, endsAt }) => kind === first.kind && endsAt <= roundEnd) ?? first;
+  const last = shardCountdowns.findLast(({ kind, endsAt }) => kind === first.kind && endsAt <= roundEnd) ?? first;
   return { note: describeTimeout(first), step: createSkipButton(last, facts.virtualNow) };
 }
 
@@ -116,14 +116,14 @@ export function suggestControllerRecovery(
   const { stuck, facts } = context;
   const [first] = stuck;
   if (first?.health.facts.controller === undefined) return undefined;
-  const recovering = stuck.filter(({ health }) => acceptsClientWrites(health, "next"));
+  const recoveringShards = stuck.filter(({ health }) => acceptsClientWrites(health, "next"));
   const skip = offerSkip(
     context,
-    recovering.map(({ shard }) => shard),
+    recoveringShards.map(({ shard }) => shard),
   );
-  const stopped = stuck.find((one) => !recovering.includes(one));
-  if (stopped !== undefined) {
-    const { shard, health } = stopped;
+  const stoppedShard = stuck.find((candidate) => !recoveringShards.includes(candidate));
+  if (stoppedShard !== undefined) {
+    const { shard, health } = stoppedShard;
     const repair = health.facts.controller?.eligible.length === 0 ? undefined : pickBestRecoveryButton(context);
     return {
       question: "How can writes resume?",
@@ -133,11 +133,11 @@ export function suggestControllerRecovery(
     };
   }
   if (skip !== undefined) return { question: "What happens when the time is up?", ...skip };
-  const waiting = {
+  const waitSuggestion = {
     question: "When do writes resume?",
     note: explainLeaderObstacle(first.shard, first.health) ?? describeRecovery(first.shard, first.health),
   };
-  return facts.playing ? waiting : { ...waiting, step: { label: "Continue", action: { kind: "play" } } };
+  return facts.playing ? waitSuggestion : { ...waitSuggestion, step: { label: "Continue", action: { kind: "play" } } };
 }
 
 /** Adds the next timeout to a story that is about something else. */
@@ -153,22 +153,26 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
   const { sharded, cluster, facts } = context;
   for (const [shard, { controller, copies }] of sharded.shards.entries()) {
     if (controller === undefined) return undefined;
-    const deposed = findWritableReplicas(assessShardHealth(sharded, shard, cluster, facts.clients), "now").find(
+    const deposedLeader = findWritableReplicas(assessShardHealth(sharded, shard, cluster, facts.clients), "now").find(
       ({ replicaId, handsOverTo }) => replicaId !== controller.assignment.leader && handsOverTo === undefined,
     );
-    const [former, current] = [deposed?.replicaId, controller.assignment.leader].map(
+    const [formerLeader, current] = [deposedLeader?.replicaId, controller.assignment.leader].map(
       (id) => id && copies[slotOf(id)]?.machine,
     );
     // A successor in the old leader's in-sync set fences it as soon as it hears of the appointment.
-    if (former === undefined || current === undefined || deposed?.awaited?.includes(controller.assignment.leader))
+    if (
+      formerLeader === undefined ||
+      current === undefined ||
+      deposedLeader?.awaited?.includes(controller.assignment.leader)
+    )
       continue;
     return {
-      explains: deposed?.dropped ? "someFailures" : "strayRequests",
-      ...(deposed?.dropped && { warnsOfLoss: true }),
-      sentence: `${machineName(former)} still acts as the leader of shard ${shardName(shard)}.`,
-      reason: deposed?.dropped
-        ? `${machineName(former)} has stopped waiting for silent followers. That puts its writes at risk, because ${machineName(current)} now leads.`
-        : `The controller has appointed ${machineName(current)}. Any writes that ${machineName(former)} still acknowledges are at risk.`,
+      explains: deposedLeader?.dropped ? "someFailures" : "strayRequests",
+      ...(deposedLeader?.dropped && { warnsOfLoss: true }),
+      sentence: `${machineName(formerLeader)} still acts as the leader of shard ${shardName(shard)}.`,
+      reason: deposedLeader?.dropped
+        ? `${machineName(formerLeader)} has stopped waiting for silent followers. That puts its writes at risk, because ${machineName(current)} now leads.`
+        : `The controller has appointed ${machineName(current)}. Any writes that ${machineName(formerLeader)} still acknowledges are at risk.`,
       question: "What happens to the old leader?",
       step: pickBestRecoveryButton(context) ?? createShowShardButton(shard),
     };
@@ -180,10 +184,10 @@ export function narrateDeposedLeader(context: ShardedStoryContext): Story | unde
 export function narrateControllerOutage(context: ShardedStoryContext): Story | undefined {
   const { sharded, cutOff, dead } = context;
   const { fault, group, disconnected = [] } = summarizeController(sharded) ?? {};
-  const unheard = disconnected.find((id) => !cutOff.includes(id) && !dead.some((one) => one.id === id));
-  const limited = describeLimitedAccess(context);
-  const effect = limited ?? "All shards are available.";
-  const told =
+  const silentMachine = disconnected.find((id) => !cutOff.includes(id) && !dead.some((machine) => machine.id === id));
+  const limitedAccessText = describeLimitedAccess(context);
+  const effect = limitedAccessText ?? "All shards are available.";
+  const baseStory =
     fault !== undefined
       ? {
           sentence: pickFittingHeadline(
@@ -192,17 +196,17 @@ export function narrateControllerOutage(context: ShardedStoryContext): Story | u
           ),
           reason:
             group && fault === "noMajority"
-              ? `${explainLostMajority(group)} ${limited ? "No shard" : "All shards are available, but none"} can fail over.`
+              ? `${explainLostMajority(group)} ${limitedAccessText ? "No shard" : "All shards are available, but none"} can fail over.`
               : "Writes do not pass through it, but no shard can get a new leader or change its in-sync set.",
         }
-      : unheard && {
-          sentence: `${machineName(unheard)} is disconnected from the controller.`,
+      : silentMachine && {
+          sentence: `${machineName(silentMachine)} is disconnected from the controller.`,
           reason: `${effect} The controller cannot tell a broken link from a failed machine.`,
         };
   return (
-    told && {
+    baseStory && {
       explains: "strayRequests",
-      ...told,
+      ...baseStory,
       question: "What happens after recovery?",
       step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
     }

@@ -10,8 +10,8 @@ import type { ShardSelection } from "../../store/shards/shardSelection.ts";
 import { formatBranchName, type NarrationContext } from "../events/commandText.ts";
 import { describeEvent } from "../events/eventText.ts";
 
-function inShard(shard: number | undefined, words: string): string {
-  return shard === undefined ? words : `Shard ${shardName(shard)}: ${words}`;
+function withShardName(shard: number | undefined, text: string): string {
+  return shard === undefined ? text : `Shard ${shardName(shard)}: ${text}`;
 }
 
 /** Names a command for the branch list. In a sharded cluster the name includes the machine or shard. */
@@ -23,7 +23,7 @@ export function formatRoutedCommandName(
 ): string {
   if (sharded === undefined || command.kind === "write") return formatBranchName(command, at, context);
   const describe = (): string => formatBranchName(command, at, { ...context, leaderships: [], isSharded: true });
-  return shard === undefined ? nameAsMachines(describe) : inShard(shard, describe());
+  return shard === undefined ? nameAsMachines(describe) : withShardName(shard, describe());
 }
 
 export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
@@ -31,18 +31,18 @@ export function describeTimelineMark({ event, words, ofStore }: LaneMark, contex
   const { shard, isAimed } = ofStore;
   const describe = (): string =>
     isAimed ? "The script targeted a machine" : describeEvent(event, { ...context, leaderships: [], isSharded: true });
-  return shard === undefined ? nameAsMachines(describe) : inShard(shard, describe());
+  return shard === undefined ? nameAsMachines(describe) : withShardName(shard, describe());
 }
 
-/** Describes the cluster-wide mark at time `at`. If there is none, prefixes `words` with the visible shard. */
+/** Describes the cluster-wide mark at time `at`. If there is none, prefixes `text` with the visible shard. */
 export function describeShardedKeyEvent(
   at: Micros,
-  words: string,
+  text: string,
   state: Pick<RunState, "allShards" | "sharded" | "config">,
 ): string {
   const { allShards, sharded } = state;
-  const mark = allShards?.marks.find((one) => one.at === at);
+  const mark = allShards?.marks.find((candidate) => candidate.at === at);
   return mark === undefined
-    ? inShard(sharded?.shown, words)
+    ? withShardName(sharded?.shown, text)
     : describeTimelineMark(mark, { leaderships: [], hasController: selectHasController(state) });
 }

@@ -24,29 +24,32 @@ export function describeLimitedAccess({ sharded, cluster, facts }: ShardedStoryC
     : describeStalledClients({ clients: facts.clients, requests: sharded.requests });
 }
 
-/** The story while an isolated leader acknowledges writes that its successor will not have, in any shard or in `only`. */
-export function narrateIsolatedLeaders(context: ShardedStoryContext, only?: number): Story | undefined {
+/** The story while an isolated leader acknowledges writes that its successor will not have, in any shard or in `onlyShard`. */
+export function narrateIsolatedLeaders(context: ShardedStoryContext, onlyShard?: number): Story | undefined {
   const { sharded, cluster, facts } = context;
   const risky = sharded.shards.flatMap((_, shard) => {
-    if (shard !== (only ?? shard)) return [];
+    if (shard !== (onlyShard ?? shard)) return [];
     const health = assessShardHealth(sharded, shard, cluster, facts.clients);
-    const [leader, rival] = findWritableReplicas(health, "now");
-    if (leader === undefined || rival !== undefined || !isWritingAtRisk(health, leader)) return [];
+    const [leader, rivalLeader] = findWritableReplicas(health, "now");
+    if (leader === undefined || rivalLeader !== undefined || !isWritingAtRisk(health, leader)) return [];
     return { shard, writers: listClientsReaching(health, leader) };
   });
   const [first] = risky;
   if (first === undefined) return undefined;
-  const alike = risky.filter(({ writers }) => writers.join() === first.writers.join());
-  const place = ` to ${alike.length === 1 ? `shard ${shardName(first.shard)}` : plural(alike.length, "shard")}`;
-  const away = describeUnavailableMachines(context);
+  const similarShards = risky.filter(({ writers }) => writers.join() === first.writers.join());
+  const targetText = ` to ${similarShards.length === 1 ? `shard ${shardName(first.shard)}` : plural(similarShards.length, "shard")}`;
+  const unavailableText = describeUnavailableMachines(context);
   return {
     explains: "someFailures",
     warnsOfLoss: true,
     sentence: pickFittingHeadline(
-      describeWritesAtRisk(first.writers, facts.clients.length, place),
-      `New writes${place} are at risk.`,
+      describeWritesAtRisk(first.writers, facts.clients.length, targetText),
+      `New writes${targetText} are at risk.`,
     ),
-    reason: joinReasonsIfShort(away && `${away}.`, "No replica that could take over receives these writes."),
+    reason: joinReasonsIfShort(
+      unavailableText && `${unavailableText}.`,
+      "No replica that could take over receives these writes.",
+    ),
     question: "What happens after recovery?",
     step: pickBestRecoveryButton(context) ?? createShowShardButton(first.shard),
   };

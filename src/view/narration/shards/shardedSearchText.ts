@@ -16,16 +16,16 @@ import { spellNumber } from "../storyPhrases.ts";
 import type { Story } from "../storyTypes.ts";
 
 /**
- * Reports write throughput and search latency for this cluster size. `worth` is undefined while they are being
+ * Reports write throughput and search latency for this cluster size. `capacity` is undefined while they are being
  * measured.
  */
 export function describeShardingBenchmark(
   { shards, machines }: ShardedClusterSize,
-  worth: ClusterCapacity | undefined,
+  capacity: ClusterCapacity | undefined,
 ): string {
   const size = `${plural(shards, "shard")} on ${plural(machines, "machine")}`;
-  if (worth === undefined) return `${size}: measuring…`;
-  const { savesPerSecond, searchTime } = worth;
+  if (capacity === undefined) return `${size}: measuring…`;
+  const { savesPerSecond, searchTime } = capacity;
   return `${size}: ${savesPerSecond} writes per second, and a search takes ${formatDuration(searchTime * 1_000)}.`;
 }
 
@@ -39,16 +39,17 @@ export function omitsShards({ parts }: MergedAnswer): boolean {
 
 /** The shards that answered, and the time: "27 ms: set by the slowest shard", "5 of 6 shards, no reply from D". */
 export function describeShardResponses({ parts, near, askedAt, endedAt, outcome }: MergedAnswer): string {
-  const [silent, omitted] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
-  const share = `${parts.length - silent.length - omitted.length} of ${parts.length} shards`;
+  const [silentShards, omittedShards] = [nameShards(parts, "silent"), nameShards(parts, "omitted")];
+  const countText = `${parts.length - silentShards.length - omittedShards.length} of ${parts.length} shards`;
   const time = formatDuration(between(askedAt, endedAt));
   if (outcome === "skipped") return "skipped: the client was overloaded";
-  if (silent.length === 0 && omitted.length > 0) return `${share}, ${formatList(omitted)} silently left out`;
-  if (silent.length === 0 && near !== undefined && parts.length < near.length)
+  if (silentShards.length === 0 && omittedShards.length > 0)
+    return `${countText}, ${formatList(omittedShards)} silently left out`;
+  if (silentShards.length === 0 && near !== undefined && parts.length < near.length)
     return `${time}: ${parts.length} of ${near.length} shards queried`;
-  if (silent.length === 0) return parts.length === 1 ? time : `${time}: set by the slowest shard`;
-  const heard = `${share}, no reply from ${formatList(silent)}`;
-  return outcome === "none" ? `failed: no reply from ${formatList(silent)}` : heard;
+  if (silentShards.length === 0) return parts.length === 1 ? time : `${time}: set by the slowest shard`;
+  const repliesText = `${countText}, no reply from ${formatList(silentShards)}`;
+  return outcome === "none" ? `failed: no reply from ${formatList(silentShards)}` : repliesText;
 }
 
 /** Reasons why an item in an answer is wrong, or why an item is missing. */
@@ -77,20 +78,25 @@ export function describeMissingResult({ shard, why }: MissedNeighbour): string {
   return `missing from ${shardName(shard)}: ${MISSING_REASONS[why]}`;
 }
 
-/** The note under a result that was returned with the content `shown`; undefined if the result is correct. */
-export function describeWrongResult({ fault, now }: JudgedInShard, shown: ItemPayload | undefined): string | undefined {
+/** The note under a result that was returned with the content `shownPayload`; undefined if the result is correct. */
+export function describeWrongResult(
+  { fault, now }: JudgedInShard,
+  shownPayload: ItemPayload | undefined,
+): string | undefined {
   const current = now && formatProductValue(now);
-  if (current && current !== (shown && formatProductValue(shown))) return `stale, now ${current}`;
+  if (current && current !== (shownPayload && formatProductValue(shownPayload))) return `stale, now ${current}`;
   return fault && RESULT_FAULT_TEXT[fault];
 }
 
 /** The headline for a search that some shards did not answer; undefined for any other search. */
 export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAnswer): Story | undefined {
-  const isUntold = outcome === "whole";
-  const silent = nameShards(parts, isUntold ? "omitted" : "silent");
-  if (silent.length === 0 || missing === undefined || truth === undefined) return undefined;
-  const fate = isUntold ? `${silent.length === 1 ? "was" : "were"} silently left out` : "did not reply";
-  const sentence = `${silent.length === 1 ? "Shard" : "Shards"} ${formatList(silent)} ${fate}.`;
+  const appearsComplete = outcome === "whole";
+  const silentShards = nameShards(parts, appearsComplete ? "omitted" : "silent");
+  if (silentShards.length === 0 || missing === undefined || truth === undefined) return undefined;
+  const outcomeText = appearsComplete
+    ? `${silentShards.length === 1 ? "was" : "were"} silently left out`
+    : "did not reply";
+  const sentence = `${silentShards.length === 1 ? "Shard" : "Shards"} ${formatList(silentShards)} ${outcomeText}.`;
   if (outcome === "none") return { sentence, reason: "The search failed." };
   const count = missing.length === 0 ? "None" : capitalize(spellNumber(missing.length));
   const verb = missing.length > 1 ? "are" : "is";
@@ -100,8 +106,10 @@ export function narrateSilentShards({ parts, outcome, missing, truth }: MergedAn
 /** The quality of an answer for the client: "correct", "a stale version in B", "5 of 6 shards, no reply from D". */
 export function describeMergedAnswerQuality(answer: MergedAnswer): string {
   if (answer.outcome !== "whole" || omitsShards(answer)) return describeShardResponses(answer);
-  const [wrong] = answer.neighbours.flatMap(({ fault, shard }) => (fault === undefined ? [] : [{ why: fault, shard }]));
-  const fault = wrong ?? answer.missing?.[0];
+  const [firstWrong] = answer.neighbours.flatMap(({ fault, shard }) =>
+    fault === undefined ? [] : [{ why: fault, shard }],
+  );
+  const fault = firstWrong ?? answer.missing?.[0];
   return fault === undefined ? "correct" : `${SHORT_FAULT_TEXT[fault.why]} in ${shardName(fault.shard)}`;
 }
 
@@ -116,8 +124,8 @@ const SHORT_FAULT_TEXT = {
   skipped: "an index miss",
 } as const;
 
-/** The cost and quality of searches that ask only the `asked` nearest shards, measured in the last searches. */
-export function describeProbeTradeoff(asked: number, { read, recall }: ProbeCoverage): string {
-  const who = asked === 1 ? "The nearest shard has" : `The ${asked} nearest shards have`;
-  return `${who} ${formatPercent(Math.round(read * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
+/** The cost and quality of searches that ask only the `probedCount` nearest shards, measured in the last searches. */
+export function describeProbeTradeoff(probedCount: number, { read, recall }: ProbeCoverage): string {
+  const subject = probedCount === 1 ? "The nearest shard has" : `The ${probedCount} nearest shards have`;
+  return `${subject} ${formatPercent(Math.round(read * 100) / 100)} of the products and ${formatPercent(Math.round(recall * 100) / 100)} of the true neighbours.`;
 }

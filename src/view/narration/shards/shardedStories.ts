@@ -56,7 +56,7 @@ import { describeLimitedAccess, narrateIsolatedLeaders } from "./shardedPartitio
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
 
-const TOO_FEW = "Too few of their replicas accept writes.";
+const TOO_FEW_REPLICAS_TEXT = "Too few of their replicas accept writes.";
 
 /** The parts of these stories that differ between leader-based and leaderless shards. */
 interface KindSpecifics {
@@ -70,7 +70,7 @@ interface KindSpecifics {
   readonly noLeaderReason: string;
 }
 
-const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
+const SPECIFICS_BY_KIND: Readonly<Record<ClusterKind, KindSpecifics>> = {
   led: {
     victim: ({ facts }) => pickMachineToKill(facts),
     killKey: { key: "k" },
@@ -83,29 +83,29 @@ const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
     victim: ({ machines }) => machines.find(({ isUp, shards }) => isUp && shards.length > 0)?.id,
     killKey: {},
     savers: " and no leader",
-    noLeaderReason: TOO_FEW,
+    noLeaderReason: TOO_FEW_REPLICAS_TEXT,
   },
 };
 
 /** A button that kills a machine; undefined when no machine runs. */
-function createKillMachineButton(context: ShardedStoryContext, more: "" | " too" = ""): StoryButton | undefined {
-  const { victim, killKey } = KINDS[kindOfCluster(context.cluster)];
+function createKillMachineButton(context: ShardedStoryContext, suffix: "" | " too" = ""): StoryButton | undefined {
+  const { victim, killKey } = SPECIFICS_BY_KIND[kindOfCluster(context.cluster)];
   const id = victim(context);
-  return id && { ...createKillButton(id, `Kill ${machineName(id)}${more}`), ...killKey };
+  return id && { ...createKillButton(id, `Kill ${machineName(id)}${suffix}`), ...killKey };
 }
 
 /** Explains why shards cannot accept writes although every machine is available. */
 function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
   if (stuck.every(({ health }) => findLeaderObstacle(health) !== undefined)) return "Having a leader is not enough.";
   return stuck.every(({ health }) => health.leaders.length === 0)
-    ? KINDS[kindOfCluster(cluster)].noLeaderReason
+    ? SPECIFICS_BY_KIND[kindOfCluster(cluster)].noLeaderReason
     : hasController(cluster)
       ? "A write needs a leader and every replica in the in-sync set."
-      : TOO_FEW;
+      : TOO_FEW_REPLICAS_TEXT;
 }
 
 /** Names the shards that would accept writes if a client could reach them. */
-function describeUnreached({ stuck, sharded }: ShardedStoryContext): string | undefined {
+function describeUnreachableShards({ stuck, sharded }: ShardedStoryContext): string | undefined {
   const names = stuck.flatMap(({ shard, health }) => (isUnreachableByClients(health) ? [shardName(shard)] : []));
   if (names.length === 0) return undefined;
   return `${names.length === sharded.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
@@ -117,29 +117,31 @@ function describeOtherShards({ stuck, sharded, cluster, facts }: ShardedStoryCon
     isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
   ).length;
   if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
-  const others = sharded.shards.length - stuck.length;
-  return others === 0
+  const writableCount = sharded.shards.length - stuck.length;
+  return writableCount === 0
     ? ""
-    : `${capitalize(spellQuantity(others, "other shard is", "other shards are"))} still available.`;
+    : `${capitalize(spellQuantity(writableCount, "other shard is", "other shards are"))} still available.`;
 }
 
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
 function narrateUnavailableShards(context: ShardedStoryContext): Story {
   const { stuck, sharded, facts } = context;
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
-  const others = sharded.shards.length - stuck.length;
-  const away = describeUnavailableMachines(context);
-  const electing = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
-  const told = {
+  const writableCount = sharded.shards.length - stuck.length;
+  const unavailableText = describeUnavailableMachines(context);
+  const areAllElecting = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
+  const baseStory = {
     sentence: pickFittingHeadline(
-      others === 0
+      writableCount === 0
         ? "No shard can accept writes."
         : `${stuck.length === 1 ? "Shard" : "Shards"} ${names} cannot accept writes.`,
       `${plural(stuck.length, "shard")} cannot accept writes.`,
     ),
     reason:
-      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(context) ?? describeOtherShards(context)) ||
-      explainUnavailableShards(context),
+      joinReasonsIfShort(
+        unavailableText === "" ? "" : `${unavailableText}.`,
+        describeUnreachableShards(context) ?? describeOtherShards(context),
+      ) || explainUnavailableShards(context),
   };
   const first = stuck[0]?.health;
   const refusal = first && narrateMetadataOutage(first, facts.virtualNow, true);
@@ -149,43 +151,52 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
       ...refusal,
     };
-  if (electing && first?.facts.metadata)
+  if (areAllElecting && first?.facts.metadata)
     return {
-      ...told,
+      ...baseStory,
       question: "When do writes resume?",
       note: explainAwaitedExclusion(first, true),
       ...(!facts.playing && { step: PLAY_BUTTON }),
     };
   const withController = suggestControllerRecovery(context);
-  if (withController !== undefined) return { ...told, ...withController };
-  if (electing) {
-    const [wait] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
-    if (wait !== undefined)
-      return { ...told, question: "When do writes resume?", note: wait, ...(!facts.playing && { step: PLAY_BUTTON }) };
+  if (withController !== undefined) return { ...baseStory, ...withController };
+  if (areAllElecting) {
+    const [obstacleText] = stuck.flatMap(({ shard, health }) => explainLeaderObstacle(shard, health) ?? []);
+    if (obstacleText !== undefined)
+      return {
+        ...baseStory,
+        question: "When do writes resume?",
+        note: obstacleText,
+        ...(!facts.playing && { step: PLAY_BUTTON }),
+      };
     const question = "Who takes over?";
-    if (facts.playing) return { ...told, question, note: "The replicas are holding an election." };
-    return { ...told, question, step: PLAY_BUTTON };
+    if (facts.playing) return { ...baseStory, question, note: "The replicas are holding an election." };
+    return { ...baseStory, question, step: PLAY_BUTTON };
   }
   const step = pickBestRecoveryButton(context);
   const isBeyondRepair = sharded.missing.some(({ obstacle }) => obstacle === "majority");
   const note = isBeyondRepair ? { note: "A shard without a majority cannot rebuild its replicas." } : {};
-  if (step !== undefined) return { ...told, question: "How can writes resume?", step, ...note };
-  return { ...told, question: "What is happening inside a shard?", step: createShowShardButton(stuck[0]?.shard ?? 0) };
+  if (step !== undefined) return { ...baseStory, question: "How can writes resume?", step, ...note };
+  return {
+    ...baseStory,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(stuck[0]?.shard ?? 0),
+  };
 }
 
 /** The story when some machines are unavailable but every shard still accepts writes. */
-function narrateUnavailableMachines(context: ShardedStoryContext, away: string): Story {
+function narrateUnavailableMachines(context: ShardedStoryContext, unavailableText: string): Story {
   const { dead, cutOff, paused, sharded, facts } = context;
-  const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
-  const isAway = ({ machine }: ShardReplicaFrame) => machine !== undefined && missing.has(machine);
-  const hit = sharded.shards.filter(({ copies }) => copies.some(isAway)).length;
-  const limited = describeLimitedAccess(context);
+  const unavailableIds = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
+  const isUnavailable = ({ machine }: ShardReplicaFrame) => machine !== undefined && unavailableIds.has(machine);
+  const hit = sharded.shards.filter(({ copies }) => copies.some(isUnavailable)).length;
+  const limitedAccessText = describeLimitedAccess(context);
   const sentence = pickFittingHeadline(
-    `${away}. ${limited ?? "All shards are available."}`,
-    limited ?? `All shards are available without ${plural(missing.size, "machine")}.`,
+    `${unavailableText}. ${limitedAccessText ?? "All shards are available."}`,
+    limitedAccessText ?? `All shards are available without ${plural(unavailableIds.size, "machine")}.`,
   );
-  const bare = sharded.shards.flatMap(({ copies }, shard) =>
-    copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
+  const unservedShards = sharded.shards.flatMap(({ copies }, shard) =>
+    copies.every((replica) => isUnavailable(replica) || replica.machine === undefined) ? [shardName(shard)] : [],
   );
   const spread =
     hit === 0
@@ -197,16 +208,16 @@ function narrateUnavailableMachines(context: ShardedStoryContext, away: string):
       sharded.shards.map((_, shard) => assessShardHealth(sharded, shard, context.cluster, facts.clients)),
       true,
     );
-  const healing = facts.config && describeUnderReplication(sharded, facts.config, [...missing]);
+  const repairText = facts.config && describeUnderReplication(sharded, facts.config, [...unavailableIds]);
   const reason =
-    bare.length > 0
-      ? `Every replica of ${formatList(bare)} is separated from the other machines.`
-      : (exclusion ?? healing ?? spread);
+    unservedShards.length > 0
+      ? `Every replica of ${formatList(unservedShards)} is separated from the other machines.`
+      : (exclusion ?? repairText ?? spread);
   if (sharded.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(sharded)) {
     const step = createCommandButton("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "Which replicas would a new machine get?", step };
   }
-  const next = missing.size === 1 && dead.length === 1 ? createKillMachineButton(context, " too") : undefined;
+  const next = unavailableIds.size === 1 && dead.length === 1 ? createKillMachineButton(context, " too") : undefined;
   if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
   return {
     sentence,
@@ -218,10 +229,10 @@ function narrateUnavailableMachines(context: ShardedStoryContext, away: string):
 
 /** Partitions the machines into two halves. Each client stays with its own machine. */
 function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): StoryButton {
-  const half = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
+  const firstHalf = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
   const clients = facts.clients.map(({ clientId }) => clientId);
-  const rest = machines.slice(half.length).map(({ id }) => id);
-  const groups = [half, rest].map((group) => withAttachedClients(group, clients, sharded));
+  const secondHalf = machines.slice(firstHalf.length).map(({ id }) => id);
+  const groups = [firstHalf, secondHalf].map((group) => withAttachedClients(group, clients, sharded));
   return createRealTimeButton("Partition the network", { kind: "partition", groups });
 }
 
@@ -232,15 +243,17 @@ function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question"
       question: "Random faults are on. What if they stop?",
       step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
     };
-  const wasDone = (...kinds: readonly string[]) => sharded.commands.some(({ command }) => kinds.includes(command.kind));
+  const hasExecutedAny = (...kinds: readonly string[]) =>
+    sharded.commands.some(({ command }) => kinds.includes(command.kind));
   const first = createKillMachineButton(context);
-  if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };
-  if (hasController(context.cluster) && !wasDone("crashController"))
+  if (first !== undefined && !hasExecutedAny("crash"))
+    return { question: "What stops if one machine dies?", step: first };
+  if (hasController(context.cluster) && !hasExecutedAny("crashController"))
     return {
       question: "What stops if the controller dies?",
       step: createCommandButton("Kill the controller", { kind: "crashController" }),
     };
-  if (sharded.machines.length > 1 && !wasDone("partition", "isolate"))
+  if (sharded.machines.length > 1 && !hasExecutedAny("partition", "isolate"))
     return { question: "What if the network splits in half?", step: createSplitButton(context) };
   return { question: "What is inside one shard?", step: createShowShardButton(0) };
 }
@@ -249,26 +262,27 @@ function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question"
 function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
   const losses = context.sharded.shards.map(classifyLosses);
   const isPending = losses.some(({ pending }) => pending > 0);
-  const lost = losses.map((one) => (isPending ? one.pending : one.lost));
-  const total = lost.reduce((sum, one) => sum + one, 0);
-  const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
+  const lostPerShard = losses.map((loss) => (isPending ? loss.pending : loss.lost));
+  const total = lostPerShard.reduce((sum, count) => sum + count, 0);
+  const lossy = lostPerShard.flatMap((count, shard) => (count > 0 ? [shard] : []));
   const [first] = lossy;
   if (first === undefined) return undefined;
-  const many = plural(total, "acknowledged write");
-  const where = lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
-  const others = losses.filter((one) => one.lost + one.pending === 0).length;
+  const countText = plural(total, "acknowledged write");
+  const shardsText =
+    lossy.length === 1 ? `Shard ${shardName(first)}` : capitalize(`${spellNumber(lossy.length)} shards`);
+  const intactCount = losses.filter((loss) => loss.lost + loss.pending === 0).length;
   // A successor from the in-sync set lacks writes because its leader had dropped it.
   const mayDrop =
     mayDropFollowers(context.cluster) && lossy.every((shard) => context.sharded.shards[shard]?.wasSuccessorInSync);
   const verb = isPending ? "will lose" : "lost";
   return {
-    sentence: `${where} ${verb} ${many}.`,
+    sentence: `${shardsText} ${verb} ${countText}.`,
     reason: withLateLosses(
-      others === 0
-        ? lossy.length === lost.length
+      intactCount === 0
+        ? lossy.length === lostPerShard.length
           ? `Every shard ${verb} writes.`
           : "Every other shard has lost writes already."
-        : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+        : `${capitalize(spellQuantity(intactCount, "shard"))} lost nothing.`,
       context.sharded.requests,
       total,
     ),
@@ -280,11 +294,11 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
 }
 
 function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story | undefined {
-  const behind = sharded.shards.flatMap(({ unrepaired = [] }, shard) => (unrepaired.length > 0 ? shard : []));
-  const [first, reason] = [behind[0], explainSlowCatchUp(cluster)];
+  const unrepairedShards = sharded.shards.flatMap(({ unrepaired = [] }, shard) => (unrepaired.length > 0 ? shard : []));
+  const [first, reason] = [unrepairedShards[0], explainSlowCatchUp(cluster)];
   if (first === undefined || reason === undefined) return undefined;
   return {
-    sentence: `In ${spellQuantity(behind.length, "shard")}, a replica is missing some writes.`,
+    sentence: `In ${spellQuantity(unrepairedShards.length, "shard")}, a replica is missing some writes.`,
     reason,
     question: "What is happening inside a shard?",
     step: createShowShardButton(first),
@@ -294,8 +308,10 @@ function narrateDelayedRepair({ sharded, cluster }: ShardedStoryContext): Story 
 function narrateHealthyShards(context: ShardedStoryContext): Story {
   const { sharded, cluster } = context;
   const [shards, machines] = [sharded.shards.length, sharded.machines.length];
-  const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
-  const savers = hasController(cluster) ? " and an appointed leader" : KINDS[kindOfCluster(cluster)].savers;
+  const replicaCountText = spellQuantity(cluster.replicaCount, "replica", "replicas");
+  const writersText = hasController(cluster)
+    ? " and an appointed leader"
+    : SPECIFICS_BY_KIND[kindOfCluster(cluster)].savers;
   const leader = sharded.shards[0]?.metadata?.group.leader;
   const detail =
     leader === undefined
@@ -303,7 +319,7 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
       : `Every write needs the schema from ${labelMember(leader, true)}, the metadata's leader.`;
   return {
     sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
-    reason: `Each shard has ${copies}${savers}. ${detail}`,
+    reason: `Each shard has ${replicaCountText}${writersText}. ${detail}`,
     ...suggestExperiment(context),
   };
 }
@@ -344,8 +360,8 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
 function withOmittedShards(story: Story, { sharded: { omittedFor = [] }, facts }: ShardedStoryContext): Story {
   const names = omittedFor.flatMap((clients, shard) => (clients.length > 0 ? shardName(shard) : []));
   if (names.length === 0 || story.warnsOfLoss) return story;
-  const isForAll = omittedFor.every(({ length }) => length === 0 || length === facts.clients.length);
-  const sentence = isForAll
+  const isSameForAllClients = omittedFor.every(({ length }) => length === 0 || length === facts.clients.length);
+  const sentence = isSameForAllClients
     ? `Searches silently leave out ${names.length === 1 ? `shard ${names[0]}` : spellQuantity(names.length, "shard")}.`
     : "Searches silently leave out unreachable shards.";
   return {
@@ -365,14 +381,18 @@ function narrateMachines(context: ShardedStoryContext): Story {
   if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
   const urgent = narrateDeposedLeader(context) ?? narrateIsolatedLeaders(context) ?? narrateControllerOutage(context);
   if (urgent !== undefined) return urgent;
-  const away = describeUnavailableMachines(context);
-  return away === ""
+  const unavailableText = describeUnavailableMachines(context);
+  return unavailableText === ""
     ? (narrateRestartOutcome(context) ??
         narrateShardLosses(context) ??
         narrateRebalance(context) ??
         narrateDelayedRepair(context) ??
         narrateHealthyShards(context))
-    : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerShorterWait(context) };
+    : {
+        explains: "strayRequests",
+        ...narrateUnavailableMachines(context, unavailableText),
+        ...offerShorterWait(context),
+      };
 }
 
 /** Returns the story for whichever is displayed: the overview or a single shard. */

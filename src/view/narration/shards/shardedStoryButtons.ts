@@ -27,45 +27,51 @@ interface Remedy {
 const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
 
 function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
-  const healed =
+  const healRemedies =
     sharded.cuts.length === 0
       ? []
       : [{ step: HEAL_BUTTON, after: { ...supposeShardedController(sharded, { groups: [] }), cuts: [] } }];
-  const started = dead.map(({ id }) => ({
+  const restartRemedies = dead.map(({ id }) => ({
     step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
-    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], (copy) => ({
-      ...copy,
+    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], (replica) => ({
+      ...replica,
       alive: true,
     })),
   }));
-  const resumed = paused.map(({ id }) => ({
+  const resumeRemedies = paused.map(({ id }) => ({
     step: createCommandButton(`Resume ${machineName(id)}`, { kind: "resume", replicaId: id }),
-    after: mapReplicasOnMachines(supposeShardedController(sharded, { started: id }), [id], ({ status, ...copy }) => ({
-      ...copy,
-      status: { ...status, conditions: { ...status.conditions, paused: false } },
-    })),
+    after: mapReplicasOnMachines(
+      supposeShardedController(sharded, { started: id }),
+      [id],
+      ({ status, ...replica }) => ({
+        ...replica,
+        status: { ...status, conditions: { ...status.conditions, paused: false } },
+      }),
+    ),
   }));
   const controller = summarizeController(sharded);
-  const repaired = (controller ? listControllerRepairs(controller) : []).map(({ step, ...change }) => ({
+  const controllerRemedies = (controller ? listControllerRepairs(controller) : []).map(({ step, ...change }) => ({
     step,
     after: supposeShardedController(sharded, change),
   }));
-  return [...healed, ...started, ...resumed, ...repaired];
+  return [...healRemedies, ...restartRemedies, ...resumeRemedies, ...controllerRemedies];
 }
 
 /** The most running replicas that any one of them can reach, including itself. */
 function largestGroup(health: ClusterHealth): number {
   return Math.max(
     0,
-    ...health.alive.filter(isResponsive).map((one) => findReachableReplicas(health, one).filter(isResponsive).length),
+    ...health.alive
+      .filter(isResponsive)
+      .map((replica) => findReachableReplicas(health, replica).filter(isResponsive).length),
   );
 }
 
 /** With a controller, it matters more which replicas are back than how many. */
 function scoreRecovery(health: ClusterHealth): number {
-  const recovers =
+  const recoversUnaided =
     (health.facts.controller ?? health.facts.metadata) !== undefined && acceptsClientWrites(health, "next");
-  return largestGroup(health) + (recovers ? MAX_REPLICAS : 0);
+  return largestGroup(health) + (recoversUnaided ? MAX_REPLICAS : 0);
 }
 
 /**
@@ -78,7 +84,7 @@ export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButto
   const controller = summarizeController(sharded);
   if (controller !== undefined && controller.status !== "up") return listControllerRepairs(controller)[0]?.step;
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
-  const gain = ({ after }: Remedy) =>
+  const scoreRemedy = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(after, shard, cluster, facts.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
@@ -92,7 +98,7 @@ export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButto
     shards.some(separatesReplicas);
   return listRemedies(context)
     .filter(canHelp)
-    .toSorted((a, b) => gain(b) - gain(a))[0]?.step;
+    .toSorted((a, b) => scoreRemedy(b) - scoreRemedy(a))[0]?.step;
 }
 
 export function createShowShardButton(shard: number): StoryButton {

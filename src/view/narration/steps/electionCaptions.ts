@@ -72,31 +72,31 @@ function narrateVoteReply(context: LogContext, { granted, preVote, term, refusal
   const { who, sender, log } = context;
   const { role, currentTerm } = log.after;
   const isOpen = role === (preVote ? "preCandidate" : "candidate");
-  const isOld = term !== currentTerm + (preVote && granted ? 1 : 0) && (granted || !preVote);
+  const isOutdated = term !== currentTerm + (preVote && granted ? 1 : 0) && (granted || !preVote);
   const outcome = role === "leader" ? `${who} is already the leader.` : "That round of voting is over.";
   return [
     `${who} receives ${sender}'s ${granted ? `${preVote ? "pre-" : ""}vote` : "refusal"}.`,
-    describeNewTerm(context) ?? (isOpen && !isOld ? describeTally(context) : outcome),
-    isOpen && !isOld && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
+    describeNewTerm(context) ?? (isOpen && !isOutdated ? describeTally(context) : outcome),
+    isOpen && !isOutdated && refusal === "alreadyVoted" && "If no candidate gets a majority, the vote is split.",
   ];
 }
 
 function narrateCandidacy(context: LogContext, term: number, isPreVote: boolean): Sentences {
   const { who, sender, step, log } = context;
-  const rest = [describeTally(context), ...describeObstacles(step)];
+  const details = [describeTally(context), ...describeObstacles(step)];
   const failure = log.before.role === "candidate" && `${who} did not win term ${log.before.currentTerm}.`;
   if (isPreVote)
     return [
       `${who} has timed out, and asks whether it could win.`,
       `It starts term ${term} only if a majority would vote for it.`,
-      ...rest,
+      ...details,
     ];
   const causes: Partial<Record<string, string>> = {
     voteReply: "has won the pre-vote",
     timeoutNow: `takes over from ${sender}`,
   };
   const cause = causes[step.received?.content.kind ?? ""] ?? "has timed out";
-  return [`${who} ${cause}, and asks for votes.`, failure, `It starts term ${term} and votes for itself.`, ...rest];
+  return [`${who} ${cause}, and asks for votes.`, failure, `It starts term ${term} and votes for itself.`, ...details];
 }
 
 export function narrateElectionStep(context: LogContext): Sentences | undefined {

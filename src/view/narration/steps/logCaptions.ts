@@ -55,32 +55,33 @@ function narrateAppend(context: LogContext, received: StepMessage, request: Appe
   const { who, sender, step, log } = context;
   const reply = [...step.sent, ...(step.held ?? [])]
     .map(({ content }) => content)
-    .find((one) => one.kind === "appendReply");
+    .find((message) => message.kind === "appendReply");
   const newTerm = describeNewTerm(context);
   if (reply?.success === false) return [...narrateRefusal(context, request, reply), newTerm];
   const [stored, rollback] = [nameAppended(context), findFact(step, "rolledBack")];
   const isApplying = log.after.lastApplied > log.before.lastApplied;
   const applied = `${who} applies its log up to entry ${log.after.lastApplied}.`;
-  const rest = [newTerm, findFact(step, "leaderHeard") && `${who} now follows ${sender}.`];
+  const details = [newTerm, findFact(step, "leaderHeard") && `${who} now follows ${sender}.`];
   if (rollback !== undefined)
     return [
       `${who} replaces its ${nameEntries(rollback.from, rollback.to)} with ${sender}'s ${stored}.`,
       `The two logs had different terms at entry ${rollback.from}, and the leader's log wins.`,
       rollback.undone > 0 && `${who} undoes ${plural(rollback.undone, "applied entry", "applied entries")}.`,
-      ...rest,
+      ...details,
     ];
   if (stored !== undefined)
     return [
       `${who} stores ${stored} from ${sender}.`,
       log.isSyncing && "It confirms entries only once its disk has synced them.",
-      ...rest,
+      ...details,
       isApplying && applied,
       ...describeOutput(context),
     ];
-  if (isApplying) return [applied, `${sender} has told it that entry ${log.after.lastApplied} is committed.`, ...rest];
+  if (isApplying)
+    return [applied, `${sender} has told it that entry ${log.after.lastApplied} is committed.`, ...details];
   return [
     `${who} receives ${nameMessage(received)} from ${sender}.`,
-    ...rest,
+    ...details,
     request.entries.length > 0 &&
       `${who}'s log does not change${log.refusesWrites ? ", because it rejects writes" : ""}.`,
     log.hasResetTimer && `${who} restarts its election timer.`,
@@ -88,29 +89,29 @@ function narrateAppend(context: LogContext, received: StepMessage, request: Appe
   ];
 }
 
-function narrateCount(context: LogContext, { index, term, holders }: CountedEntry): Sentences {
+function narrateReplicaCount(context: LogContext, { index, term, holders }: CountedEntry): Sentences {
   const { who, sender, log, config } = context;
   const { commitIndex, currentTerm } = log.after;
-  const copies =
+  const holdersText =
     holders.length > 0 && `It counts ${holders.length === 1 ? "a copy" : "copies"} on ${nameReplicas(holders)}.`;
-  const isOld = term !== undefined && term < currentTerm;
+  const isFromOlderTerm = term !== undefined && term < currentTerm;
   if (commitIndex > log.before.commitIndex)
     return [
       `${who} commits its log up to entry ${index}.`,
-      copies,
-      isOld &&
+      holdersText,
+      isFromOlderTerm &&
         !config.rules.commitCurrentTermOnly &&
         `The entry is from the older term ${term}, but the rule against that is off.`,
       ...describeOutput(context),
     ];
-  const waiting =
-    isOld && config.rules.commitCurrentTermOnly
+  const waitingText =
+    isFromOlderTerm && config.rules.commitCurrentTermOnly
       ? `An entry of term ${term} commits only together with one of term ${currentTerm}.`
       : "The entry is not committed yet.";
   return [
     `${who} learns that ${sender} has entry ${index}.`,
-    copies,
-    index > commitIndex ? waiting : "The entry is already committed.",
+    holdersText,
+    index > commitIndex ? waitingText : "The entry is already committed.",
     ...describeOutput(context),
   ];
 }
@@ -136,6 +137,6 @@ export function narrateLogStep(context: LogContext): Sentences | undefined {
       "A leader looks for the last entry on which the two logs agree.",
       ...describeOutput(context),
     ];
-  const isCounting = received?.shape === "accepted" || log.after.commitIndex > log.before.commitIndex;
-  return log.counted !== undefined && isCounting ? narrateCount(context, log.counted) : undefined;
+  const isCountingReplicas = received?.shape === "accepted" || log.after.commitIndex > log.before.commitIndex;
+  return log.counted !== undefined && isCountingReplicas ? narrateReplicaCount(context, log.counted) : undefined;
 }

@@ -22,13 +22,15 @@ export interface LogContext extends StepContext {
   readonly log: LogStep;
 }
 
-type Fact = ClusterEvent["fact"];
+type EventPayload = ClusterEvent["fact"];
 
-export function findFact<Kind extends Fact["kind"]>(
+export function findFact<Kind extends EventPayload["kind"]>(
   { facts }: ClusterStep,
   kind: Kind,
-): Extract<Fact, { kind: Kind }> | undefined {
-  return facts.map(({ fact }) => fact).find((fact): fact is Extract<Fact, { kind: Kind }> => fact.kind === kind);
+): Extract<EventPayload, { kind: Kind }> | undefined {
+  return facts
+    .map(({ fact }) => fact)
+    .find((fact): fact is Extract<EventPayload, { kind: Kind }> => fact.kind === kind);
 }
 
 export function nameEntries(first: number, last: number): string {
@@ -94,27 +96,31 @@ export function nameMessage({ shape, content }: StepMessage): string {
 }
 
 /** One sentence for each kind of message: "r1 sends entry 4 to r2 and r3." */
-export function describeSending(who: string, sent: readonly StepMessage[]): readonly string[] {
-  return [...new Set(sent.map(nameMessage))].map((name) => {
-    const receivers = nameReplicas(sent.filter((one) => nameMessage(one) === name).map(({ peer }) => peer));
-    return name.startsWith("entries") ? `${who} sends ${receivers} ${name}.` : `${who} sends ${name} to ${receivers}.`;
+export function describeSending(actorName: string, sentMessages: readonly StepMessage[]): readonly string[] {
+  return [...new Set(sentMessages.map(nameMessage))].map((name) => {
+    const receivers = nameReplicas(
+      sentMessages.filter((message) => nameMessage(message) === name).map(({ peer }) => peer),
+    );
+    return name.startsWith("entries")
+      ? `${actorName} sends ${receivers} ${name}.`
+      : `${actorName} sends ${name} to ${receivers}.`;
   });
 }
 
 export function describeObstacles({ sent }: ClusterStep): readonly string[] {
   return (["cut", "down"] as const).flatMap((obstacle) => {
-    const peers = [...new Set(sent.filter((one) => one.obstacle === obstacle).map(({ peer }) => peer))];
+    const peers = [...new Set(sent.filter((message) => message.obstacle === obstacle).map(({ peer }) => peer))];
     if (peers.length === 0) return [];
-    const [names, isOne] = [nameReplicas(peers), peers.length === 1];
-    if (obstacle === "down") return `${names} ${isOne ? "is" : "are"} down.`;
-    return isOne ? `The link to ${names} is cut.` : `The links to ${names} are cut.`;
+    const [names, isSingular] = [nameReplicas(peers), peers.length === 1];
+    if (obstacle === "down") return `${names} ${isSingular ? "is" : "are"} down.`;
+    return isSingular ? `The link to ${names} is cut.` : `The links to ${names} are cut.`;
   });
 }
 
 /** Undefined if the replica has kept both its term and its role. */
 export function describeNewTerm({ who, log: { before, after }, step }: LogContext): string | undefined {
   const hasSteppedDown = findFact(step, "steppedDown") !== undefined;
-  const act = before.role === "leader" ? "steps down" : "ends its own election";
-  if (after.currentTerm === before.currentTerm) return hasSteppedDown ? `${who} ${act}.` : undefined;
-  return `${who} adopts term ${after.currentTerm}${hasSteppedDown ? ` and ${act}` : ""}.`;
+  const actionText = before.role === "leader" ? "steps down" : "ends its own election";
+  if (after.currentTerm === before.currentTerm) return hasSteppedDown ? `${who} ${actionText}.` : undefined;
+  return `${who} adopts term ${after.currentTerm}${hasSteppedDown ? ` and ${actionText}` : ""}.`;
 }

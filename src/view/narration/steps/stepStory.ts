@@ -32,7 +32,7 @@ import {
 } from "./stepPhrases.ts";
 
 /** The captions of elections and logs tell these facts in their own words. */
-const RETOLD_FACTS: readonly ClusterEvent["fact"]["kind"][] = [
+const CAPTIONED_EVENT_KINDS: readonly ClusterEvent["fact"]["kind"][] = [
   "electionStarted",
   "voteGranted",
   "voteRefused",
@@ -53,11 +53,11 @@ function narrateTraffic(context: StepContext): Sentences {
   const { step, who, sender } = context;
   const { actor, received, sent, queued, storedItems = 0, timer, isNewRequest } = step;
   const stored = storedItems > 0 && `${who} stores a new version of ${plural(storedItems, "item")}.`;
-  const sending = describeSending(who, sent);
+  const sendingTexts = describeSending(who, sent);
   const [refusal] = sent.flatMap(
     ({ content }) => (content.kind === "clientReply" && REFUSAL_REASONS[content.answer]) || [],
   );
-  const rest = [refusal, ...describeObstacles(step)];
+  const details = [refusal, ...describeObstacles(step)];
   if (received === undefined) {
     if (queued !== undefined) return [`${who} is ${queued}, and queues the command.`];
     const isRetry = actor !== undefined && isClient(actor) && !isNewRequest && sent.length > 0;
@@ -67,14 +67,26 @@ function narrateTraffic(context: StepContext): Sentences {
         : timer === "release" && `${who} has finished a piece of work or a disk sync.`;
     const [
       first = stored || `${who} ${findFact(step, "writeUnknown") ? "stops waiting for a write" : "updates its state"}.`,
-      ...others
-    ] = sending;
-    return [first, ...others, ...rest, cause, isRetry && `${who} is still trying to complete an earlier request.`];
+      ...otherSentences
+    ] = sendingTexts;
+    return [
+      first,
+      ...otherSentences,
+      ...details,
+      cause,
+      isRetry && `${who} is still trying to complete an earlier request.`,
+    ];
   }
   const message = `${nameMessage(received)} from ${sender}`;
   if (queued !== undefined) return [`${who} is ${queued}, and queues ${message}.`];
   const newTerm = step.log && step.facts.length === 0 && describeNewTerm({ ...context, log: step.log });
-  return [`${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`, newTerm, stored, ...sending, ...rest];
+  return [
+    `${who} ${timer === "work" ? "dequeues" : "receives"} ${message}.`,
+    newTerm,
+    stored,
+    ...sendingTexts,
+    ...details,
+  ];
 }
 
 /** "r1 steps down: it has seen term 3" becomes two sentences, so that the first can be a headline. */
@@ -88,8 +100,10 @@ function isLoss({ fact }: ClusterEvent): boolean {
   return fact.kind === "writeLost" || fact.kind === "verdictBroken";
 }
 
-function narrateFaults([first = "", ...others]: readonly string[]): Sentences {
-  return first.length <= MAX_HEADLINE_CHARS ? [first, ...others] : ["The cluster changes.", first, ...others];
+function narrateFaults([first = "", ...otherSentences]: readonly string[]): Sentences {
+  return first.length <= MAX_HEADLINE_CHARS
+    ? [first, ...otherSentences]
+    : ["The cluster changes.", first, ...otherSentences];
 }
 
 function narrateStep(step: ClusterStep, config: ClusterConfig, narration: NarrationContext): Sentences {
@@ -106,21 +120,26 @@ function narrateStep(step: ClusterStep, config: ClusterConfig, narration: Narrat
   const election = log && narrateElectionStep({ ...context, log });
   const specific = election ?? (log && narrateLogStep({ ...context, log }));
   const [headline, ...reasons] = specific ?? narrateTraffic(context);
-  const isRetold = ({ fact: { kind } }: ClusterEvent): boolean =>
-    kind === "becameLeader" ? election !== undefined : specific !== undefined && RETOLD_FACTS.includes(kind);
-  const untold = facts.filter((event) => !isRetold(event) && !isLoss(event) && event.fact.kind !== "connectionRefused");
+  const isCaptioned = ({ fact: { kind } }: ClusterEvent): boolean =>
+    kind === "becameLeader" ? election !== undefined : specific !== undefined && CAPTIONED_EVENT_KINDS.includes(kind);
+  const remainingEvents = facts.filter(
+    (event) => !isCaptioned(event) && !isLoss(event) && event.fact.kind !== "connectionRefused",
+  );
   const losses = describe(facts.filter(isLoss));
   const delay = held.length > 0 && "What it has to send waits for its processor or disk.";
-  const [news, ...details] = describe(
-    untold.toSorted((a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn")),
+  const [headlineText, ...details] = describe(
+    remainingEvents.toSorted(
+      (a, b) => Number(getEventImportance(b) === "turn") - Number(getEventImportance(a) === "turn"),
+    ),
   );
-  const isNewsFirst =
-    news !== undefined && (specific === undefined || untold.some((event) => getEventImportance(event) === "turn"));
-  if (!isNewsFirst) return [headline, ...losses, ...reasons, delay, news];
+  const leadsWithEvent =
+    headlineText !== undefined &&
+    (specific === undefined || remainingEvents.some((event) => getEventImportance(event) === "turn"));
+  if (!leadsWithEvent) return [headline, ...losses, ...reasons, delay, headlineText];
   const hasTraffic = received !== undefined || step.sent.length > 0;
-  return news.length <= MAX_HEADLINE_CHARS
-    ? [news, ...losses, ...details, hasTraffic && headline, ...reasons, delay]
-    : [headline, ...losses, news, ...details, ...reasons, delay];
+  return headlineText.length <= MAX_HEADLINE_CHARS
+    ? [headlineText, ...losses, ...details, hasTraffic && headline, ...reasons, delay]
+    : [headline, ...losses, headlineText, ...details, ...reasons, delay];
 }
 
 /** No single replica can see that a vote is split, so this reason comes from the whole cluster. */

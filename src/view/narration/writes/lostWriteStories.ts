@@ -22,16 +22,16 @@ import type { Story, StoryButton, StorySuggestion } from "../storyTypes.ts";
 import { attributeLosses } from "./modeResultText.ts";
 import { describeLateLosses, withLateLosses } from "./writeOutcomeText.ts";
 
-const TOLD_TEXT = "The clients were told that their writes had succeeded.";
+const ACKNOWLEDGED_TEXT = "The clients were told that their writes had succeeded.";
 
 /** Offers to replay the last partition or crash with a majority quorum, provided that the user caused it. */
 function createQuorumReplayButton({ past, config }: StoryContext): StoryButton | undefined {
   const cause = past.done.findLast(({ command }) => isPartitionCommand(command) || command.kind === "crash");
   if (cause === undefined || !cause.isOwn) return undefined;
   const { at } = cause.event;
-  const copies = defaultQuorumSize(config.replicaCount);
-  const label = `Replay with a quorum of ${copies}`;
-  return { label, action: { kind: "again", at, copies } };
+  const quorumSize = defaultQuorumSize(config.replicaCount);
+  const label = `Replay with a quorum of ${quorumSize}`;
+  return { label, action: { kind: "again", at, copies: quorumSize } };
 }
 
 /** The verdict on acknowledged writes that are lost, or that the leader lacks. */
@@ -43,36 +43,36 @@ function findDurabilityVerdict({ facts }: StoryContext): Verdict | undefined {
 function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): StorySuggestion {
   const { config, past } = context;
   // The settings may have changed since the writes were acknowledged.
-  const needed = findDurabilityVerdict(context)?.needed ?? replicasToAcknowledge(config);
-  const more = defaultQuorumSize(config.replicaCount) - needed;
+  const requiredAcks = findDurabilityVerdict(context)?.needed ?? replicasToAcknowledge(config);
+  const extraAcks = defaultQuorumSize(config.replicaCount) - requiredAcks;
   const step =
     createQuorumReplayButton(context) ??
     (keepsWritesOnFailover(config) ? undefined : createMajorityQuorumButton(config));
-  if (more > 0 && step !== undefined) {
-    if (needed === 1 && holder !== undefined)
+  if (extraAcks > 0 && step !== undefined) {
+    if (requiredAcks === 1 && holder !== undefined)
       return { about: holder, question: `What if ${nameOf(holder)} had waited?`, step };
     return {
-      question: `What if writes had waited for ${spellNumber(more)} more ${more === 1 ? "replica" : "replicas"}?`,
+      question: `What if writes had waited for ${spellNumber(extraAcks)} more ${extraAcks === 1 ? "replica" : "replicas"}?`,
       step,
     };
   }
-  const loss = findRecentLoss(past);
-  return loss === undefined ? { note: "The new leader's log replaces them." } : suggestExplainingLoss(loss);
+  const lossEvent = findRecentLoss(past);
+  return lossEvent === undefined ? { note: "The new leader's log replaces them." } : suggestExplainingLoss(lossEvent);
 }
 
 /** Adds a button that jumps to the first lost write, if its time is known. */
 export function offerShowLoss(context: StoryContext): Pick<Story, "more"> {
-  const kept = findDurabilityVerdict(context);
-  if (kept?.at === undefined || kept.sequence === undefined) return {};
-  return { more: { label: "Show me", action: { kind: "showBreak", verdict: kept.name } } };
+  const durabilityVerdict = findDurabilityVerdict(context);
+  if (durabilityVerdict?.at === undefined || durabilityVerdict.sequence === undefined) return {};
+  return { more: { label: "Show me", action: { kind: "showBreak", verdict: durabilityVerdict.name } } };
 }
 
 /** Finds the leader elected while `holder`, the only replica with the lost writes, was unavailable. */
 function findSuccessor({ past }: StoryContext, holder: ReplicaId): ReplicaId | undefined {
-  const chosen = past.events.findLast(
+  const electionWin = past.events.findLast(
     (event) => event.source === "replica" && event.fact.kind === "becameLeader" && event.replicaId !== holder,
   );
-  return chosen?.source === "replica" ? chosen.replicaId : undefined;
+  return electionWin?.source === "replica" ? electionWin.replicaId : undefined;
 }
 
 /**
@@ -80,49 +80,56 @@ function findSuccessor({ past }: StoryContext, holder: ReplicaId): ReplicaId | u
  */
 function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId | undefined): Pick<Story, "trace"> {
   const cause = past.done.findLast(({ command }) => isPartitionCommand(command) || command.kind === "crash");
-  const cut =
+  const healedGroups =
     cause !== undefined && isPartitionCommand(cause.command) ? getHealedPartition(past, facts.cuts) : undefined;
   // While some log still has the lost writes, the stage crosses them out there, and needs no other mark.
-  const isStruck = holder === undefined || losses.doomed > 0;
-  const gone = isStruck ? undefined : { from: holder, count: losses.total };
-  if (cut === undefined && gone === undefined) return {};
-  return { trace: { ...(cut === undefined ? {} : { cut }), ...(gone === undefined ? {} : { gone }) } };
+  const hidesLostWrites = holder === undefined || losses.doomed > 0;
+  const lostWrites = hidesLostWrites ? undefined : { from: holder, count: losses.total };
+  if (healedGroups === undefined && lostWrites === undefined) return {};
+  return {
+    trace: {
+      ...(healedGroups === undefined ? {} : { cut: healedGroups }),
+      ...(lostWrites === undefined ? {} : { gone: lostWrites }),
+    },
+  };
 }
 
 /** Explains a loss on the minority's side of a partition, where a follower had the writes too. */
 function explainSharedLoss(
   { health, past }: StoryContext,
   heldBy: Verdict["heldBy"],
-  them: string,
+  pronoun: string,
 ): string | undefined {
   const [leader] = health.leaders;
   if (!heldBy?.length || leader === undefined || past.done.at(-1)?.command.kind !== "heal") return undefined;
   if (heldBy.includes(leader.replicaId)) return undefined;
-  return `Only ${formatNames(heldBy)} stored ${them}, and the new leader's log wins.`;
+  return `Only ${formatNames(heldBy)} stored ${pronoun}, and the new leader's log wins.`;
 }
 
 /** The story for writes that no replica will keep, from just before their rollback on. */
 function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
   const { pending } = classifyLosses(context.facts);
-  const lost = pending || context.losses.total;
+  const lostCount = pending || context.losses.total;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
-  const [were, them] = lost === 1 ? ["was", "it"] : ["were", "them"];
-  const [fate, had] = pending > 0 ? ["will be rolled back", "has"] : [`${were} lost`, "had"];
-  const chosen = holder === undefined ? undefined : findSuccessor(context, holder);
+  const [wasOrWere, pronoun] = lostCount === 1 ? ["was", "it"] : ["were", "them"];
+  const [outcomeText, hasOrHad] = pending > 0 ? ["will be rolled back", "has"] : [`${wasOrWere} lost`, "had"];
+  const successor = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {
-    sentence: `${formatWriteCount(lost, "acknowledged")} ${fate}.`,
+    sentence: `${formatWriteCount(lostCount, "acknowledged")} ${outcomeText}.`,
     readsLogs: true,
     ...buildLossTrace(context, holder),
     reason:
       attributeLosses(context.facts, pending > 0 ? "atRisk" : "lost") ??
       (holder === undefined
-        ? (describeLateLosses(context.facts.requests, lost) ?? explainSharedLoss(context, heldBy, them) ?? TOLD_TEXT)
+        ? (describeLateLosses(context.facts.requests, lostCount) ??
+          explainSharedLoss(context, heldBy, pronoun) ??
+          ACKNOWLEDGED_TEXT)
         : withLateLosses(
-            `Only ${nameOf(holder)} ${had} ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
+            `Only ${nameOf(holder)} ${hasOrHad} ${pronoun}${successor === undefined ? "" : ", and the new leader's log wins"}.`,
             context.facts.requests,
-            lost,
+            lostCount,
           )),
     ...offerShowLoss(context),
     ...suggestRemedy(context, holder),
@@ -130,28 +137,28 @@ function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof sugge
 }
 
 /** The story for writes that the leader is missing but that an unavailable replica still has. */
-function narrateDoomedWrites(
+function narrateWritesPendingRollback(
   { losses, facts }: StoryContext,
   leader: ReplicaSummary,
   holders: readonly ReplicaSummary[],
 ): Story {
   const first = present(holders[0], "a replica with the writes");
-  const who = formatReplicaNames(holders);
-  const late = describeLateLosses(facts.requests, losses.total);
+  const names = formatReplicaNames(holders);
+  const lateLossText = describeLateLosses(facts.requests, losses.total);
   // The count of late acknowledgements includes earlier losses, which this story leaves out.
-  const told =
-    late === undefined
-      ? TOLD_TEXT
+  const acknowledgedText =
+    lateLossText === undefined
+      ? ACKNOWLEDGED_TEXT
       : losses.doomed === losses.total
-        ? late
-        : `Of all ${formatCount(losses.total)} losses, ${late}`;
-  const them = losses.doomed === 1 ? "it" : "them";
+        ? lateLossText
+        : `Of all ${formatCount(losses.total)} losses, ${lateLossText}`;
+  const pronoun = losses.doomed === 1 ? "it" : "them";
   return {
     explains: "someFailures",
     sentence: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
     readsLogs: true,
-    reason: `Only ${who} ${hasOrHave(holders)} ${them}. ${told}`,
-    question: `Can ${who} bring ${them} back?`,
+    reason: `Only ${names} ${hasOrHave(holders)} ${pronoun}. ${acknowledgedText}`,
+    question: `Can ${names} bring ${pronoun} back?`,
     about: first.replicaId,
     step: isResponsive(first) ? createHealButton() : createRecoverButton(first),
   };
@@ -166,12 +173,12 @@ export function narrateLostWrites(
   const { facts, health, losses, past } = context;
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
-    const reached = findReachableReplicas(health, leader);
-    const isBack = holders.some((holder) => isResponsive(holder) && reached.includes(holder));
+    const reachableReplicas = findReachableReplicas(health, leader);
+    const isHolderReachable = holders.some((holder) => isResponsive(holder) && reachableReplicas.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
     // Once some of them are gone for good, the counters call them all lost.
-    if (isBack || classifyLosses(facts).pending === 0) return narratePermanentLoss(context, suggestRemedy);
-    if (holders.length > 0) return narrateDoomedWrites(context, leader, holders);
+    if (isHolderReachable || classifyLosses(facts).pending === 0) return narratePermanentLoss(context, suggestRemedy);
+    if (holders.length > 0) return narrateWritesPendingRollback(context, leader, holders);
   }
   return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);
 }

@@ -29,10 +29,10 @@ export function compareModes(facts: ModeFacts): Pick<Story, "sentence" | "reason
   const modes = selectComparedModes(facts);
   const current = modes.at(-1);
   if (current === undefined) return undefined;
-  const others = rankOtherModes(modes);
+  const otherModes = rankOtherModes(modes);
   return {
     sentence: summarizeMode(current),
-    reason: others.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
+    reason: otherModes.slice(0, MAX_MODES_IN_REASON).map(summarizeMode).join(" "),
   };
 }
 
@@ -41,9 +41,9 @@ export function describeReplay({ facts, past }: StoryContext): string | undefine
   const change = facts.currentBranch?.modeSwitch;
   if (change?.replayed === undefined || facts.virtualNow < change.at) return undefined;
   if ((past.done.at(-1)?.event.at ?? 0) > change.at) return undefined;
-  const counted =
+  const countingNote =
     selectComparedModes(facts).at(-1)?.replay === "excluded" ? " Later faults are counted separately." : "";
-  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${counted}`;
+  return `In a replay of all the earlier faults, ${summarizeMode(change.replayed).toLowerCase()}${countingNote}`;
 }
 
 /** Sums up the experiment that a heal has ended. A restart has its own story, unless an earlier mode lost writes. */
@@ -60,12 +60,12 @@ export function compareModesAfterRepair(context: StoryContext): Pick<Story, "sen
   return reason === undefined ? compareModes(facts) : { sentence: "The run was replayed in the new mode.", reason };
 }
 
-/** Names the modes that acknowledged the writes with this `fate`. Undefined if all belong to the current mode. */
-export function attributeLosses({ modes = [] }: ModeFacts, fate: "lost" | "atRisk"): string | undefined {
-  const lossy = modes.filter((one) => one[fate] > 0);
+/** Names the modes that acknowledged the writes with this `lossKind`. Undefined if all belong to the current mode. */
+export function attributeLosses({ modes = [] }: ModeFacts, lossKind: "lost" | "atRisk"): string | undefined {
+  const lossy = modes.filter((mode) => mode[lossKind] > 0);
   const [first, second] = lossy;
   if (first === undefined || first === modes.at(-1)) return undefined;
-  const subject = second === undefined && first[fate] === 1 ? "It was" : "They were";
+  const subject = second === undefined && first[lossKind] === 1 ? "It was" : "They were";
   return `${subject} acknowledged in ${formatList(lossy.map(({ mode }) => mode))} mode.`;
 }
 

@@ -33,17 +33,17 @@ function nameWriters(writers: readonly ClientId[]): string {
 /** True if another replica can take over from `leader`, and all that can are cut off from its writes. */
 export function isWritingAtRisk(health: ClusterHealth, leader: ReplicaSummary): boolean {
   const successors = findWritableReplicas(health, "next");
-  const storing = findStoringReplicas(health, leader);
-  const hearsOfWrites = (one: ReplicaSummary): boolean =>
-    findReachableReplicas(health, one).some(({ replicaId }) => storing.includes(replicaId));
-  return successors.length > 0 && !successors.some(hearsOfWrites);
+  const storingIds = findStoringReplicas(health, leader);
+  const canReachStoringReplica = (replica: ReplicaSummary): boolean =>
+    findReachableReplicas(health, replica).some(({ replicaId }) => storingIds.includes(replicaId));
+  return successors.length > 0 && !successors.some(canReachStoringReplica);
 }
 
-/** `place` is empty, or a phrase such as " to shard A". */
-export function describeWritesAtRisk(writers: readonly ClientId[], clientCount: number, place = ""): string {
+/** `targetText` is empty, or a phrase such as " to shard A". */
+export function describeWritesAtRisk(writers: readonly ClientId[], clientCount: number, targetText = ""): string {
   return writers.length === clientCount
-    ? `New writes${place} are at risk.`
-    : `${nameWriters(writers)} can write${place}, and ${writers.length === 1 ? "its" : "their"} writes are at risk.`;
+    ? `New writes${targetText} are at risk.`
+    : `${nameWriters(writers)} can write${targetText}, and ${writers.length === 1 ? "its" : "their"} writes are at risk.`;
 }
 
 /** For a leader that can acknowledge writes. A minority of clients beside a follower does not change the headline. */
@@ -54,6 +54,6 @@ export function describeWrites(
   const { length } = facts.clients;
   const writers = listClientsReaching(health, leader);
   if (writers.length === 0 && length > 0) return "No client can write.";
-  const isUsual = writers.length === length || (2 * writers.length > length && health.leaders.length === 1);
-  return isUsual ? (describeStalledClients(facts) ?? WRITES_CONTINUE) : `${nameWriters(writers)} can write.`;
+  const isTypical = writers.length === length || (2 * writers.length > length && health.leaders.length === 1);
+  return isTypical ? (describeStalledClients(facts) ?? WRITES_CONTINUE) : `${nameWriters(writers)} can write.`;
 }

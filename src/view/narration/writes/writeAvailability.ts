@@ -41,43 +41,50 @@ function findWritableLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
 }
 
 function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
-  return leaders.filter((one) => leaders.every((other) => other.term <= one.term));
+  return leaders.filter((leader) => leaders.every((otherLeader) => otherLeader.term <= leader.term));
 }
 
 export type When = "now" | "next";
 
-export function findWritableReplicas(health: ClusterHealth, when: When): readonly ReplicaSummary[] {
-  return WRITE_AVAILABILITY[kindOfCluster(health.config)][when](health);
+export function findWritableReplicas(health: ClusterHealth, horizon: When): readonly ReplicaSummary[] {
+  return WRITE_AVAILABILITY[kindOfCluster(health.config)][horizon](health);
 }
 
 export function findCatchUpSources(health: ClusterHealth): readonly ReplicaSummary[] {
   return WRITE_AVAILABILITY[kindOfCluster(health.config)].sources(health);
 }
 
-/** `copy` as it would be after it had won the next election. */
-export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): ReplicaSummary {
-  return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
+/** `shardReplica` as it would be after it had won the next election. */
+export function asNextLeader({ facts }: ClusterHealth, shardReplica: ReplicaSummary): ReplicaSummary {
+  return {
+    ...shardReplica,
+    role: "leader",
+    term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1),
+  };
 }
 
 function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
   const { controller } = health.facts;
-  const connected = controller?.connectedAfterElection ?? controller?.connected;
-  const kept = health.leaders.find(
-    (one) =>
-      canVote(one) &&
+  const connectedIds = controller?.connectedAfterElection ?? controller?.connected;
+  const keptLeader = health.leaders.find(
+    (leader) =>
+      canVote(leader) &&
       (controller === undefined
-        ? one.takeover !== undefined && canAcknowledgeWrites(health, one)
-        : one.term === controller.assignment.term && connected?.includes(one.replicaId)),
+        ? leader.takeover !== undefined && canAcknowledgeWrites(health, leader)
+        : leader.term === controller.assignment.term && connectedIds?.includes(leader.replicaId)),
   );
   // A controller never replaces a leader that it hears from, and an elected leader finishes its takeover.
-  if (kept) return health.rules.canAcknowledge(kept.replicaId, findStoringReplicas(health, kept)) ? [kept] : [];
-  return health.alive.filter(canVote).filter((one) => {
-    const voting = findReachableReplicas(health, one).filter(canVote);
-    if (controller === undefined && voting.some(({ role }) => role === "leader")) return false;
+  if (keptLeader)
+    return health.rules.canAcknowledge(keptLeader.replicaId, findStoringReplicas(health, keptLeader))
+      ? [keptLeader]
+      : [];
+  return health.alive.filter(canVote).filter((replica) => {
+    const reachableVoters = findReachableReplicas(health, replica).filter(canVote);
+    if (controller === undefined && reachableVoters.some(({ role }) => role === "leader")) return false;
     return health.rules.canFailOver(
-      one.replicaId,
-      listReplicaIds(voting),
-      findStoringReplicas(health, asNextLeader(health, one)),
+      replica.replicaId,
+      listReplicaIds(reachableVoters),
+      findStoringReplicas(health, asNextLeader(health, replica)),
     );
   });
 }

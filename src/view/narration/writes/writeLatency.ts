@@ -21,18 +21,21 @@ function medianLatency(saves: readonly WriteSample[]): Micros | undefined {
 /**
  * Compares these clients' first writes after the last command or election with their last writes before that command.
  */
-export function compareWriteLatency({ facts, past }: StoryContext, shops: readonly ClientSummary[]): LatencyComparison {
+export function compareWriteLatency(
+  { facts, past }: StoryContext,
+  selectedClients: readonly ClientSummary[],
+): LatencyComparison {
   const changed = past.done.at(-1)?.event.at ?? ZERO;
-  const elected = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
+  const electedAt = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
   // After rewinding, the list of writes extends beyond the playhead.
-  const shown = past.events.at(-1)?.at ?? ZERO;
-  const before: WriteSample[] = [];
-  const since: WriteSample[] = [];
-  for (const save of facts.lanes.writes) {
-    if (save.at > shown || since.length === SAMPLE_SIZE) break;
-    if (!shops.some(({ clientId }) => clientId === save.client)) continue;
-    if (save.at <= changed) before.push(save);
-    else if (save.at - save.latency >= Math.max(changed, elected)) since.push(save);
+  const lastEventAt = past.events.at(-1)?.at ?? ZERO;
+  const writesBefore: WriteSample[] = [];
+  const writesSince: WriteSample[] = [];
+  for (const write of facts.lanes.writes) {
+    if (write.at > lastEventAt || writesSince.length === SAMPLE_SIZE) break;
+    if (!selectedClients.some(({ clientId }) => clientId === write.client)) continue;
+    if (write.at <= changed) writesBefore.push(write);
+    else if (write.at - write.latency >= Math.max(changed, electedAt)) writesSince.push(write);
   }
-  return { now: medianLatency(since), before: medianLatency(before.slice(-SAMPLE_SIZE)) };
+  return { now: medianLatency(writesSince), before: medianLatency(writesBefore.slice(-SAMPLE_SIZE)) };
 }

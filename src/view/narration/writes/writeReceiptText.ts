@@ -37,45 +37,50 @@ const outcomeText: Record<ReceiptState, string> = {
 export function describeReceiptOutcome(receipt: Receipt, state: ReceiptState = getReceiptState(receipt)): string {
   const { latency, redirects } = receipt;
   if (receipt.lacksMetadata) return "refused without the metadata's leader: nothing was written";
-  const took = latency === undefined || state !== "acknowledged" ? "" : ` after ${formatDuration(latency)}`;
+  const latencyText = latency === undefined || state !== "acknowledged" ? "" : ` after ${formatDuration(latency)}`;
   const detour = redirects === 0 ? "" : `, redirected ${redirects === 1 ? "once" : `${redirects} times`}`;
-  return `${outcomeText[state]}${took}${detour}`;
+  return `${outcomeText[state]}${latencyText}${detour}`;
 }
 
 /** A write in words, such as "c1 writes Rain jacket". */
 export function describeReceiptRequest({ clientId, operation }: Receipt): string {
-  const what = operation.kind === "put" ? `writes ${operation.payload.name}` : `deletes ${operation.id}`;
-  return `${shownName(clientId)} ${what}`;
+  const operationText = operation.kind === "put" ? `writes ${operation.payload.name}` : `deletes ${operation.id}`;
+  return `${shownName(clientId)} ${operationText}`;
 }
 
 /**
  * Says which replicas have a write and which are pending. Also reports a lost write that has reappeared, which is
  * possible only in a leaderless cluster.
  */
-export function describeReceiptReplication(receipt: Receipt, present: readonly ReplicaSummary[]): string {
+export function describeReceiptReplication(receipt: Receipt, members: readonly ReplicaSummary[]): string {
   const { copies, rolledBack, version, outcome } = receipt;
   if (version === undefined) return `not on any replica's disk${receipt.lacksMetadata ? "" : " yet"}`;
-  const replicas = filterVoters(present);
-  const held = replicas.filter(({ replicaId }) => copies.includes(replicaId));
-  const without = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
-  const isBack = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
-  const parts = [`${isBack ? "back " : ""}on ${held.length} of ${replicas.length} replicas`];
-  const isGone = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
-  const awaited = listAwaitedReplicas(
+  const replicas = filterVoters(members);
+  const holders = replicas.filter(({ replicaId }) => copies.includes(replicaId));
+  const nonHolders = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
+  const isRecovered = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
+  const parts = [`${isRecovered ? "back " : ""}on ${holders.length} of ${replicas.length} replicas`];
+  const isAbsentEverywhere =
+    outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
+  const awaitedIds = listAwaitedReplicas(
     receipt,
-    present.filter(({ alive }) => alive),
+    members.filter(({ alive }) => alive),
   );
-  const skipped = without.filter(({ replicaId }) =>
-    held.some(({ conditions }) => conditions.excluded?.includes(replicaId)),
+  const excludedReplicas = nonHolders.filter(({ replicaId }) =>
+    holders.some(({ conditions }) => conditions.excluded?.includes(replicaId)),
   );
-  if (skipped.length > 0) parts.push(`${formatReplicaNames(skipped)} left out of quorums`);
-  const others = without.filter((one) => !awaited.includes(one.replicaId) && !skipped.includes(one));
-  if (awaited.length > 0) parts.push(`waiting for ${formatNames(awaited)}`);
-  const areDropped = others.every(({ replicaId }) =>
-    held.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),
+  if (excludedReplicas.length > 0) parts.push(`${formatReplicaNames(excludedReplicas)} left out of quorums`);
+  const otherNonHolders = nonHolders.filter(
+    (replica) => !awaitedIds.includes(replica.replicaId) && !excludedReplicas.includes(replica),
   );
-  if (others.length > 0 && !isGone)
-    parts.push(`${formatReplicaNames(others)} ${awaited.length > 0 || areDropped ? "not awaited" : "pending"}`);
+  if (awaitedIds.length > 0) parts.push(`waiting for ${formatNames(awaitedIds)}`);
+  const areDropped = otherNonHolders.every(({ replicaId }) =>
+    holders.some(({ alive, dropped }) => alive && dropped?.includes(replicaId)),
+  );
+  if (otherNonHolders.length > 0 && !isAbsentEverywhere)
+    parts.push(
+      `${formatReplicaNames(otherNonHolders)} ${awaitedIds.length > 0 || areDropped ? "not awaited" : "pending"}`,
+    );
   if (rolledBack.length > 0) parts.push(`rolled back on ${formatNames(rolledBack)}`);
   return parts.join(", ");
 }
