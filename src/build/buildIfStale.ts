@@ -39,10 +39,10 @@ function lastChange(path: string): number {
 
 /** True if the build in `root` started after the last source change and ran to completion. */
 export function isBuildUpToDate(root: string): boolean {
-  const [page, last] = ["dist/index.html", LAST_BUILD_OUTPUT].map((name) =>
+  const [page, lastOutput] = ["dist/index.html", LAST_BUILD_OUTPUT].map((name) =>
     statSync(join(root, name), { throwIfNoEntry: false }),
   );
-  if (page === undefined || last === undefined || last.size === 0) return false;
+  if (page === undefined || lastOutput === undefined || lastOutput.size === 0) return false;
   return BUILD_INPUTS.every((name) => lastChange(join(root, name)) <= page.mtimeMs);
 }
 

@@ -17,37 +17,37 @@ function isReachableFrom(
   isEntry: (id: string) => boolean,
   id: string,
   build: Rolldown.ChunkingContext,
-  seen: Set<string> = new Set(),
+  visited: Set<string> = new Set(),
 ): boolean {
   if (isEntry(id)) return true;
-  if (seen.has(id)) return false;
-  seen.add(id);
+  if (visited.has(id)) return false;
+  visited.add(id);
   return (
-    build.getModuleInfo(id)?.importers.some((importer) => isReachableFrom(isEntry, importer, build, seen)) ?? false
+    build.getModuleInfo(id)?.importers.some((importer) => isReachableFrom(isEntry, importer, build, visited)) ?? false
   );
 }
 
 /**
- * The chunk `first` holds only what the first paint needs. Each of `parts` holds its entry modules and any of their
+ * The chunk `firstEntry` holds only what the first paint needs. Each of `parts` holds its entry modules and any of their
  * imports that no earlier chunk contains.
  */
 export function defineChunks(
   matches: RequiredMatches,
-  first: string,
+  firstEntry: string,
   ...parts: readonly (readonly [name: string, ...entries: string[]])[]
 ): Rolldown.CodeSplittingOptions {
   const tableTests = TABLES.map((path) => matches.expectModule(path));
   return {
     groups: [
-      { name: first, tags: ["$initial"], priority: 3 },
+      { name: firstEntry, tags: ["$initial"], priority: 3 },
       { name: "tables", test: (id) => tableTests.some((isTable) => isTable(id)), priority: 2 },
-      ...parts.map(([name, ...entries], at): Rolldown.CodeSplittingGroup => {
+      ...parts.map(([name, ...entries], index): Rolldown.CodeSplittingGroup => {
         const entryTests = entries.map((entry) => matches.expectModule(entry));
         const isEntry = (id: string) => entryTests.some((test) => test(id));
         return {
           name: (id, build) => (isReachableFrom(isEntry, id, build) ? name : null),
           debugName: name,
-          priority: 1 - at / parts.length,
+          priority: 1 - index / parts.length,
         };
       }),
       { name: "rest", test: (id) => !MODEL_RUNTIME_MODULES.test(id), priority: 0 },

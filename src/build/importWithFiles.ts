@@ -34,8 +34,8 @@ async function loadScript(address: string): Promise<void> {
 
 /** Downloads a file once. If that fails, the next call tries again. */
 function loadFile(address: string): Promise<void> {
-  const before = requests.get(address);
-  if (before !== undefined) return before;
+  const pendingRequest = requests.get(address);
+  if (pendingRequest !== undefined) return pendingRequest;
   const load = () => (address.endsWith(".css") ? loadStyles(address) : loadScript(address));
   // A single failure is common, so retry once immediately.
   const loading = load().catch(load);
@@ -51,7 +51,7 @@ export async function importWithFiles<Module>(
   importer: string = import.meta.url,
 ): Promise<Module> {
   // Wait for every download to settle, so that the next call retries all that failed.
-  const loaded = await Promise.allSettled(files.map((file) => loadFile(new URL(file, importer).href)));
-  for (const file of loaded) if (file.status === "rejected") throw file.reason;
+  const results = await Promise.allSettled(files.map((file) => loadFile(new URL(file, importer).href)));
+  for (const file of results) if (file.status === "rejected") throw file.reason;
   return importModule();
 }

@@ -13,7 +13,7 @@ For the libraries in its wasm file, see https://github.com/microsoft/onnxruntime
 const PACKAGE_FOLDER = /^(?!\0).*\/node_modules\/(@[^/]+\/)?[^/]+/;
 
 function readLicense(folder: string, name: string): string {
-  const file = readdirSync(folder).find((each) => /^(licen[cs]e|copying)/i.test(each));
+  const file = readdirSync(folder).find((fileName) => /^(licen[cs]e|copying)/i.test(fileName));
   if (file !== undefined) return readFileSync(join(folder, file), "utf8");
   const copyright = MIT_COPYRIGHTS[name];
   if (copyright === undefined) return "The package has no licence file.";

@@ -19,17 +19,17 @@ export const offlinePlugin: Plugin = {
     handler(_, bundle) {
       const { publicDir } = this.environment.config;
       const publicFiles = readdirSync(publicDir).sort();
-      const built = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
-      if (built.length === 0) throw new Error("The build has no files in assets/ to cache for offline use.");
+      const assetNames = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
+      if (assetNames.length === 0) throw new Error("The build has no files in assets/ to cache for offline use.");
       const page = bundle[PAGE];
       if (page?.type !== "asset") throw new Error(`${PAGE} was not built.`);
       // Names in assets/ have a hash of their content, so a hash of these names and the page tells versions apart.
-      const version = createHash("sha256").update(built.sort().join()).update(page.source);
+      const version = createHash("sha256").update(assetNames.sort().join()).update(page.source);
       for (const name of publicFiles) version.update(readFileSync(join(publicDir, name)));
-      const runtime = built.filter((name) => MODEL_RUNTIME_FILES.test(name));
+      const runtime = assetNames.filter((name) => MODEL_RUNTIME_FILES.test(name));
       const constants = {
         VERSION: version.digest("hex").slice(0, 16),
-        FILES: ["./", ...publicFiles, ...built.filter((name) => !runtime.includes(name))],
+        FILES: ["./", ...publicFiles, ...assetNames.filter((name) => !runtime.includes(name))],
         MODEL_RUNTIME: runtime,
       };
       const lines = Object.entries(constants).map(([name, value]) => `const ${name} = ${JSON.stringify(value)};\n`);

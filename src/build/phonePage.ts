@@ -9,10 +9,10 @@ const PRODUCT_IMAGE_TOKEN = "--cut";
 
 /** The page shares the app's design tokens but reads few of them. Expects minified styles. */
 export function removeUnusedTokens(html: string): string {
-  const used = new Set([PRODUCT_IMAGE_TOKEN, ...(html.match(/(?<=var\()--[\w-]+/g) ?? [])]);
+  const tokens = new Set([PRODUCT_IMAGE_TOKEN, ...(html.match(/(?<=var\()--[\w-]+/g) ?? [])]);
   const trimmed = html.replace(/<style>[\s\S]*?<\/style>/g, (style) =>
     style
-      .replace(/(?<=[{;])(--[\w-]+):[^;}]*;?/g, (declaration, name: string) => (used.has(name) ? declaration : ""))
+      .replace(/(?<=[{;])(--[\w-]+):[^;}]*;?/g, (declaration, name: string) => (tokens.has(name) ? declaration : ""))
       .replace(/(?<=[{}])[^{}]+\{\}/g, ""),
   );
   // Removing a token may leave the tokens that it referred to unused.

@@ -36,14 +36,17 @@ export function workerPreloadPlugin(matches: RequiredMatches): Plugin {
       filter: { code: "lazyModule(" },
       handler: (code) => {
         const wrapped = code.replace(/\bimport\("[^"]+"\)/g, "importWithFiles(() => $&, LATE_FILE, import.meta.url)");
-        return { code: `import { importWithFiles } from ${JSON.stringify(PRELOAD_HELPER_PATH)};${wrapped}`, map: null };
+        return {
+          code: `import { importWithFiles } from ${JSON.stringify(PRELOAD_HELPER_PATH)};${wrapped}`,
+          map: null,
+        };
       },
     },
     renderChunk: (code) => {
-      const named = code.replace(/(\bimport\(("[^"]+")\)[^;]*?)\bLATE_FILE\b/g, "$1[$2]");
-      if (named !== code) recordImport();
+      const resolvedCode = code.replace(/(\bimport\(("[^"]+")\)[^;]*?)\bLATE_FILE\b/g, "$1[$2]");
+      if (resolvedCode !== code) recordImport();
       // Any remaining placeholder belongs to a module in the same chunk as its importer.
-      return { code: named.replace(/\bLATE_FILE\b/g, "[]"), map: null };
+      return { code: resolvedCode.replace(/\bLATE_FILE\b/g, "[]"), map: null };
     },
   };
 }
@@ -54,8 +57,8 @@ export function workerPreloadPlugin(matches: RequiredMatches): Plugin {
  */
 export function listPreloadFiles(
   file: string,
-  others: readonly string[],
+  dependencies: readonly string[],
   { hostType }: { readonly hostType: "html" | "js" },
 ): string[] {
-  return hostType === "js" ? [...new Set([file, ...others])] : [...others];
+  return hostType === "js" ? [...new Set([file, ...dependencies])] : [...dependencies];
 }

@@ -23,12 +23,12 @@ export function replaceRequired(
 /** Tracks the patterns that must match at least once in a page or its workers. Create one for each build. */
 export class RequiredMatches {
   readonly #expected = new Set<string>();
-  readonly #matched = new Set<string>();
+  readonly #matchedDescriptions = new Set<string>();
 
   /** Returns the function to call on a match. Vite creates plugins again for each worker, so descriptions can repeat. */
   expect(description: string): () => void {
     this.#expected.add(description);
-    return () => void this.#matched.add(description);
+    return () => void this.#matchedDescriptions.add(description);
   }
 
   /** Returns a test for the ID of the module at `path`, which is relative to the project's root. */
@@ -45,7 +45,7 @@ export class RequiredMatches {
   readonly plugin: Plugin = {
     name: "replicascope:required-matches",
     generateBundle: () => {
-      const unmatched = [...this.#expected].filter((description) => !this.#matched.has(description));
+      const unmatched = [...this.#expected].filter((description) => !this.#matchedDescriptions.has(description));
       if (unmatched.length > 0) throw createNoMatchError(unmatched);
     },
   };

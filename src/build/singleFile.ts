@@ -41,13 +41,13 @@ export const inlineWorkersPlugin: Plugin = {
 
 /** Inlines the files from public/ that `index.html` references. */
 function inlinePublicFiles(html: string, folder: string): string {
-  const read = (name: string) => readFileSync(posix.join(folder, name), "utf8");
+  const readFile = (name: string) => readFileSync(posix.join(folder, name), "utf8");
   const rewrites: readonly (readonly [RegExp, (match: string, name: string) => string])[] = [
     [/<link rel="manifest"[^>]*>/, () => ""],
     [/<link rel="apple-touch-icon"[^>]*>/, () => ""],
-    [/href="\/([^"]+\.svg)"/, (_, name) => `href="data:image/svg+xml,${encodeURIComponent(read(name))}"`],
-    [/<link rel="stylesheet" href="\/([^"]+)">/, (_, name) => `<style>${read(name)}</style>`],
-    [/<script src="\/([^"]+)">/, (_, name) => `<script>${escapeInlineScript(read(name))}`],
+    [/href="\/([^"]+\.svg)"/, (_, name) => `href="data:image/svg+xml,${encodeURIComponent(readFile(name))}"`],
+    [/<link rel="stylesheet" href="\/([^"]+)">/, (_, name) => `<style>${readFile(name)}</style>`],
+    [/<script src="\/([^"]+)">/, (_, name) => `<script>${escapeInlineScript(readFile(name))}`],
   ];
   return rewrites.reduce((text, [pattern, replace]) => replaceRequired(text, pattern, replace), html);
 }
@@ -79,8 +79,8 @@ const singleHtmlPlugin = (workerPlugins: Plugin[]): Plugin => ({
       const page = addContentSecurityPolicy(inlineAssets(takeFromBundle(bundle, "index.html"), bundle), "blob:");
       // The file must include the licences of bundled libraries. Escape anything in them that would close the comment.
       const source = `${page}<!--\n${takeFromBundle(bundle, "LICENSES.md").replace(/--(?=!?>)/g, "-- ")}\n-->\n`;
-      const left = Object.keys(bundle);
-      if (left.length > 0) throw new Error(`Not in the one file: ${left.join(", ")}.`);
+      const leftoverFiles = Object.keys(bundle);
+      if (leftoverFiles.length > 0) throw new Error(`Not in the one file: ${leftoverFiles.join(", ")}.`);
       this.emitFile({ type: "asset", fileName: FILE_NAME, source });
     },
   },
@@ -88,6 +88,6 @@ const singleHtmlPlugin = (workerPlugins: Plugin[]): Plugin => ({
 
 /** The Vite plugins that build the page as one HTML file. */
 export function singleFilePlugins(matches: RequiredMatches): Plugin[] {
-  const shared = [inlineWorkersPlugin, replaceModulesPlugin(matches, REPLACEMENTS)];
-  return [...shared, singleHtmlPlugin(shared)];
+  const sharedPlugins = [inlineWorkersPlugin, replaceModulesPlugin(matches, REPLACEMENTS)];
+  return [...sharedPlugins, singleHtmlPlugin(sharedPlugins)];
 }

@@ -22,12 +22,12 @@ function readBytes(path: string, maxBytes: number): Uint8Array | undefined {
   try {
     if (fstatSync(file).size > maxBytes) return undefined;
     const pieces: Buffer[] = [];
-    const piece = Buffer.allocUnsafe(CHUNK_BYTES);
+    const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
     let size = 0;
-    for (let read = readSync(file, piece); read > 0; read = readSync(file, piece)) {
-      size += read;
+    for (let bytesRead = readSync(file, chunk); bytesRead > 0; bytesRead = readSync(file, chunk)) {
+      size += bytesRead;
       if (size > maxBytes) return undefined;
-      pieces.push(Buffer.from(piece.subarray(0, read)));
+      pieces.push(Buffer.from(chunk.subarray(0, bytesRead)));
     }
     return Buffer.concat(pieces, size);
   } finally {
@@ -82,18 +82,18 @@ function load(path: string, initial: string | undefined): HistoryFile {
   }
   if (bytes === undefined) throw new InputError(`${name}: the file ${TOO_LARGE}`);
   const text = decodeTextFile(unpack(name, bytes));
-  const read = text.ok ? readHistory(text.value, initial) : text;
-  if (read.ok) return read.history;
+  const historyResult = text.ok ? readHistory(text.value, initial) : text;
+  if (historyResult.ok) return historyResult.history;
   const isScenario = text.ok && text.value.includes(SCENARIO_FORMAT);
-  throw new InputError(isScenario ? describeScenarioMistake(name) : `${name}: ${read.problem}`);
+  throw new InputError(isScenario ? describeScenarioMistake(name) : `${name}: ${historyResult.problem}`);
 }
 
 function main(args: readonly string[]): number {
   const { path, initial, seconds } = readCheckOptions(args);
   const history = load(path, initial);
-  const unanswered = describeUncheckableHistory(history);
-  if (unanswered !== undefined) {
-    console.log(unanswered);
+  const uncheckableReason = describeUncheckableHistory(history);
+  if (uncheckableReason !== undefined) {
+    console.log(uncheckableReason);
     return 3;
   }
   const end = performance.now() + 1_000 * seconds;

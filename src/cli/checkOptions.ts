@@ -37,20 +37,20 @@ export const CHECK_HELP = formatHelpPage({
 See docs/reference/cli.md for the history formats.`,
 });
 
-function parseSeconds(given = String(DEFAULT_SECONDS)): number {
-  const seconds = Number(given);
+function parseSeconds(text = String(DEFAULT_SECONDS)): number {
+  const seconds = Number(text);
   if (seconds > 0 && seconds <= MAX_SECONDS) return seconds;
   throw new InputError(
-    `--seconds: must be a number greater than 0 and at most ${MAX_SECONDS}, not ${abbreviateValue(given)}`,
+    `--seconds: must be a number greater than 0 and at most ${MAX_SECONDS}, not ${abbreviateValue(text)}`,
   );
 }
 
 /** Parses the arguments of `check`. Throws an {@link InputError}. */
 export function readCheckOptions(args: readonly string[]): CheckOptions {
   const { values, positionals } = readArguments(args, CHECK_OPTIONS, { allowPositionals: true });
-  const [path, surplus] = positionals;
+  const [path, extraArgument] = positionals;
   if (path === undefined) throw new InputError(`Missing history: give the file to check${HELP_ADVICE}`);
-  if (surplus !== undefined)
-    throw new InputError(`Unexpected argument ${abbreviateValue(surplus)}: check reads one history at a time.`);
+  if (extraArgument !== undefined)
+    throw new InputError(`Unexpected argument ${abbreviateValue(extraArgument)}: check reads one history at a time.`);
   return { path, initial: values.initial, seconds: parseSeconds(values.seconds) };
 }

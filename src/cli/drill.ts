@@ -18,11 +18,11 @@ import { TEXT_COLUMNS } from "./textLayout.ts";
 
 /** Gives each warning once, with the names of its clusters unless it concerns all of them. */
 function listWarnings({ columns }: DrillTable): readonly string[] {
-  const all = columns.flatMap(({ name, warnings }) => warnings.map((text) => ({ name, text })));
-  return groupBy(all, ({ text }) => text).map((same) =>
-    same.length === columns.length
-      ? same[0].text
-      : `${formatList(same.map(({ name }) => `"${name}"`))}: ${same[0].text}`,
+  const allWarnings = columns.flatMap(({ name, warnings }) => warnings.map((text) => ({ name, text })));
+  return groupBy(allWarnings, ({ text }) => text).map((group) =>
+    group.length === columns.length
+      ? group[0].text
+      : `${formatList(group.map(({ name }) => `"${name}"`))}: ${group[0].text}`,
   );
 }
 
@@ -53,14 +53,14 @@ async function main(args: readonly string[]): Promise<number> {
   );
   const outcome = await runOnAllCores(plan, request);
   const report = buildDrillReport(outcome);
-  const exceeded = listExceededLimits(report, request).map(removeControlCharacters);
-  process.stdout.write(formatDrillOutput(request, outcome, report, exceeded, clusters));
+  const exceededLimits = listExceededLimits(report, request).map(removeControlCharacters);
+  process.stdout.write(formatDrillOutput(request, outcome, report, exceededLimits, clusters));
   if (request.format !== "text") {
     // Only in a terminal, because a program may take any line on stderr for a problem.
     if (process.stderr.isTTY && outcome.suggestions.length === 0) console.error(SUGGEST_HINT);
-    for (const line of exceeded) console.error(line);
+    for (const line of exceededLimits) console.error(line);
   }
-  return exceeded.length === 0 ? 0 : 3;
+  return exceededLimits.length === 0 ? 0 : 3;
 }
 
 await runCommand(DRILL_HELP, main);

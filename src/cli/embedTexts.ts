@@ -25,8 +25,10 @@ export function createProgressLine(
     else if (clock() - shownAt >= PROGRESS_INTERVAL_MS) {
       shownAt = clock();
       const seconds = Math.ceil(((shownAt - start) * (total - doneCount)) / doneCount / 1_000);
-      const left = seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
-      terminal.write(`\rEmbedded ${formatCount(doneCount)} of ${formatCount(total)} texts, about ${left} left\x1b[K`);
+      const timeLeft = seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
+      terminal.write(
+        `\rEmbedded ${formatCount(doneCount)} of ${formatCount(total)} texts, about ${timeLeft} left\x1b[K`,
+      );
     }
   };
 }

@@ -32,7 +32,7 @@ function findWasmPath(): string {
   if (import.meta.url.endsWith(".ts"))
     return createRequire(import.meta.url).resolve("onnxruntime-web/ort-wasm-simd-threaded.wasm");
   const assets = join(import.meta.dirname, "../assets");
-  const name = readdirSync(assets).find((each) => /^ort-wasm.*\.wasm$/.test(each));
+  const name = readdirSync(assets).find((fileName) => /^ort-wasm.*\.wasm$/.test(fileName));
   if (name === undefined) throw new InputError(`The model's runtime is not in ${assets}: install Replicascope again.`);
   return join(assets, name);
 }

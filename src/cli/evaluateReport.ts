@@ -16,8 +16,8 @@ export function describeLimits({ unit, least, most }: Extract<Requirement, { fig
 
 /** Returns undefined if the requirement is met. A metric without a value fails every limit. */
 export function describeUnmetRequirement(report: Report, requirement: Requirement): string | undefined {
-  const unchecked = describeUncheckedRequirement(report, requirement);
-  if (unchecked !== undefined) return unchecked;
+  const uncheckedReason = describeUncheckedRequirement(report, requirement);
+  if (uncheckedReason !== undefined) return uncheckedReason;
   if ("verdict" in requirement) {
     const verdict = report.verdicts[requirement.verdict];
     return verdict?.holds ? undefined : `${requirement.verdict} is required but was violated: ${verdict?.message}`;
@@ -54,14 +54,14 @@ export function evaluateReport(
   require: readonly Requirement[] = [],
 ): ReportEvaluation {
   const reasons = expect.flatMap((name) => {
-    const why = explainMissingViolation(report, name);
-    return why === undefined ? [] : `${name} was expected to be violated, but ${why}`;
+    const reason = explainMissingViolation(report, name);
+    return reason === undefined ? [] : `${name} was expected to be violated, but ${reason}`;
   });
   for (const [name, { brokenPromise, message }] of Object.entries(report.verdicts)) {
-    const expected = expect.some((wanted) => wanted === name);
+    const expected = expect.some((expectedName) => expectedName === name);
     if (!expected && brokenPromise) reasons.push(`${name} is guaranteed but was violated: ${message}`);
   }
-  const missed = require.flatMap((requirement) => describeUnmetRequirement(report, requirement) ?? []);
-  const exitCode = reasons.length > 0 ? 1 : missed.length > 0 ? 3 : 0;
-  return { exitCode, reasons: [...reasons, ...missed] };
+  const unmetRequirements = require.flatMap((requirement) => describeUnmetRequirement(report, requirement) ?? []);
+  const exitCode = reasons.length > 0 ? 1 : unmetRequirements.length > 0 ? 3 : 0;
+  return { exitCode, reasons: [...reasons, ...unmetRequirements] };
 }

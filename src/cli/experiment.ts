@@ -18,16 +18,16 @@ function chooseBatchSize(trials: number, processes: number): number {
 }
 
 /** Runs the trials in [from, to), and returns them in order. Trials are numbered consecutively across cases. */
-function runTrials(order: ExperimentSpec, from: number, to: number): Promise<readonly Trial[]> {
-  const all = to - from;
-  let finished = 0;
-  const countTenths = (): number => Math.floor((10 * finished) / all);
+function runTrials(spec: ExperimentSpec, from: number, to: number): Promise<readonly Trial[]> {
+  const trialCount = to - from;
+  let finishedCount = 0;
+  const countTenths = (): number => Math.floor((10 * finishedCount) / trialCount);
   return withProcessPool(async (pool: ProcessPool<"experiment">) => {
-    const batches = splitIntoBatches(order, from, to, chooseBatchSize(all, pool.capacity)).map(async (batch) => {
+    const batches = splitIntoBatches(spec, from, to, chooseBatchSize(trialCount, pool.capacity)).map(async (batch) => {
       const trials = await pool.run({ kind: "experiment", batch });
-      const before = countTenths();
-      finished += batch.count;
-      if (countTenths() > before) console.error(`${order.experiment}: ${finished} of ${all} trials`);
+      const previousTenths = countTenths();
+      finishedCount += batch.count;
+      if (countTenths() > previousTenths) console.error(`${spec.experiment}: ${finishedCount} of ${trialCount} trials`);
       return trials;
     });
     return (await Promise.all(batches)).flat();
@@ -35,13 +35,13 @@ function runTrials(order: ExperimentSpec, from: number, to: number): Promise<rea
 }
 
 function print(
-  order: ExperimentSpec,
+  spec: ExperimentSpec,
   reporter: ExperimentReporter,
   trials: readonly Trial[],
   format: OutputFormat,
 ): number {
-  const { text, beside } = formatExperimentResults(order, reporter, trials, format, process.stdout.isTTY);
-  warn(reporter.listRunWarnings?.(splitByCase(order, reporter.cases, trials)) ?? []);
+  const { text, beside } = formatExperimentResults(spec, reporter, trials, format, process.stdout.isTTY);
+  warn(reporter.listRunWarnings?.(splitByCase(spec, reporter.cases, trials)) ?? []);
   process.stdout.write(text);
   if (beside !== undefined) console.error(beside);
   return 0;
@@ -57,12 +57,12 @@ async function main(args: readonly string[]): Promise<number> {
   const request = readExperimentOptions(args);
   if (request.kind === "merge") return await merge(request.files, request.format);
   const { order } = request;
-  const opened = await getExperiment(order.experiment).open(order.flags, order.subject);
-  warn(opened.warnings ?? []);
-  const all = order.trials * opened.cases.length;
-  if (request.kind === "run") return print(order, opened, await runTrials(order, 0, all), request.format);
-  const trials = await runTrials(order, ...getPartRange(request.share, all));
-  process.stdout.write(serialisePart(order, opened.inputs, request.share, trials));
+  const prepared = await getExperiment(order.experiment).open(order.flags, order.subject);
+  warn(prepared.warnings ?? []);
+  const trialCount = order.trials * prepared.cases.length;
+  if (request.kind === "run") return print(order, prepared, await runTrials(order, 0, trialCount), request.format);
+  const trials = await runTrials(order, ...getPartRange(request.share, trialCount));
+  process.stdout.write(serialisePart(order, prepared.inputs, request.share, trials));
   return 0;
 }
 

@@ -40,9 +40,9 @@ const HELP_FOOTER =
 /** Returns the help page for `name`, or the list of experiments if the name is unknown. */
 export function formatExperimentHelp(name: string | undefined): string {
   const call = formatInvocation("experiment");
-  const chosen = experiments.find((one) => one.name === name);
-  if (chosen === undefined) {
-    const names = layOutLabelled(experiments.map((one) => [`  ${one.name}`, [one.about]]));
+  const chosenExperiment = experiments.find((experiment) => experiment.name === name);
+  if (chosenExperiment === undefined) {
+    const names = layOutLabelled(experiments.map((experiment) => [`  ${experiment.name}`, [experiment.about]]));
     return formatHelpPage({
       usage: `${call} <name> [options]`,
       about: [
@@ -58,7 +58,7 @@ export function formatExperimentHelp(name: string | undefined): string {
       more: HELP_FOOTER,
     });
   }
-  const { subject, about, details, flags, trials, example } = chosen;
+  const { subject, about, details, flags, trials, example } = chosenExperiment;
   return formatHelpPage({
     usage: [call, name, subject, "[options]"].filter(Boolean).join(" "),
     about: [about, details].filter(Boolean).join("\n\n"),
@@ -75,19 +75,20 @@ export function formatExperimentHelp(name: string | undefined): string {
 
 const FORMAT_FLAGS: readonly OutputFormat[] = ["json", "csv", "markdown"];
 
-function parseFormat(given: Readonly<Partial<Record<OutputFormat, boolean>>>): OutputFormat {
-  const [format = "text", second] = FORMAT_FLAGS.filter((flag) => given[flag]);
-  if (second !== undefined)
-    throw new InputError(`--${second}: cannot be combined with --${format}. Choose one format.`);
+function parseFormat(flags: Readonly<Partial<Record<OutputFormat, boolean>>>): OutputFormat {
+  const [format = "text", secondFormat] = FORMAT_FLAGS.filter((flag) => flags[flag]);
+  if (secondFormat !== undefined)
+    throw new InputError(`--${secondFormat}: cannot be combined with --${format}. Choose one format.`);
   return format;
 }
 
 /** Parses a value such as `3/40`. */
-function parsePart(given: string): ExperimentPart {
-  const [, part, parts] = /^(\d{1,6})\/(\d{1,6})$/.exec(given) ?? [];
-  const share = { part: Number(part), parts: Number(parts) };
-  if (share.part >= 1 && share.part <= share.parts && share.parts <= MAX_PARTS) return share;
-  throw invalidFlagError("part", `must be K/N, with K from 1 to N and N at most ${MAX_PARTS}, as in 3/40`, given);
+function parsePart(text: string): ExperimentPart {
+  const [, part, parts] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
+  const selectedPart = { part: Number(part), parts: Number(parts) };
+  if (selectedPart.part >= 1 && selectedPart.part <= selectedPart.parts && selectedPart.parts <= MAX_PARTS)
+    return selectedPart;
+  throw invalidFlagError("part", `must be K/N, with K from 1 to N and N at most ${MAX_PARTS}, as in 3/40`, text);
 }
 
 function readMerge(args: readonly string[]): ExperimentRequest {
@@ -110,9 +111,9 @@ function readRun(experiment: Experiment, args: readonly string[]): ExperimentReq
     { ...experiment.flags, ...EXPERIMENT_OPTIONS },
     { allowPositionals },
   );
-  const [subject, surplus] = positionals;
-  if (surplus !== undefined)
-    throw new InputError(`Unexpected argument ${JSON.stringify(surplus)}. Give only one ${experiment.subject}.`);
+  const [subject, extraArgument] = positionals;
+  if (extraArgument !== undefined)
+    throw new InputError(`Unexpected argument ${JSON.stringify(extraArgument)}. Give only one ${experiment.subject}.`);
   if (values.trials !== undefined && values.seeds !== undefined)
     throw new InputError("--seeds: is the same as --trials. Use only one of them.");
   const trials =
@@ -121,22 +122,22 @@ function readRun(experiment: Experiment, args: readonly string[]): ExperimentReq
   const flags: ExperimentFlags = Object.fromEntries(
     Object.keys(experiment.flags).map((name) => [name, Reflect.get(values, name)]),
   );
-  const order = { experiment: experiment.name, subject, flags, trials, seed };
+  const spec = { experiment: experiment.name, subject, flags, trials, seed };
   const format = parseFormat(values);
-  if (values.part === undefined) return { kind: "run", order, format };
+  if (values.part === undefined) return { kind: "run", order: spec, format };
   if (format !== "text")
     throw new InputError(`--${format}: cannot be combined with --part. Choose the format when you run --merge.`);
-  return { kind: "part", order, share: parsePart(values.part) };
+  return { kind: "part", order: spec, share: parsePart(values.part) };
 }
 
 /** Throws an {@link InputError} for invalid arguments. */
 export function readExperimentOptions(args: readonly string[]): ExperimentRequest {
   if (args.includes("--merge")) return readMerge(args);
-  const [name, ...rest] = args;
-  const experiment = experiments.find((one) => one.name === name);
-  if (experiment !== undefined) return readRun(experiment, rest);
-  const known = experiments.map((one) => one.name);
-  const names = `choose one of ${known.join(", ")}`;
+  const [name, ...experimentArgs] = args;
+  const experiment = experiments.find((candidate) => candidate.name === name);
+  if (experiment !== undefined) return readRun(experiment, experimentArgs);
+  const experimentNames = experiments.map((candidate) => candidate.name);
+  const names = `choose one of ${experimentNames.join(", ")}`;
   if (name === undefined) throw new InputError(`no experiment is given; ${names}`);
-  throw new InputError(`${JSON.stringify(name)}: unknown experiment; ${names}${suggestWord(name, known)}`);
+  throw new InputError(`${JSON.stringify(name)}: unknown experiment; ${names}${suggestWord(name, experimentNames)}`);
 }

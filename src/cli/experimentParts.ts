@@ -21,23 +21,23 @@ interface PartFile extends ExperimentPart {
   readonly trials: readonly Trial[];
 }
 
-/** Returns the part's half-open range of trial numbers, out of `all` trials. */
-export function getPartRange({ part, parts }: ExperimentPart, all: number): readonly [number, number] {
-  return [Math.floor(((part - 1) * all) / parts), Math.floor((part * all) / parts)];
+/** Returns the part's half-open range of trial numbers, out of `trialCount` trials. */
+export function getPartRange({ part, parts }: ExperimentPart, trialCount: number): readonly [number, number] {
+  return [Math.floor(((part - 1) * trialCount) / parts), Math.floor((part * trialCount) / parts)];
 }
 
 export function serialisePart(
-  order: ExperimentSpec,
+  spec: ExperimentSpec,
   inputs: string | undefined,
-  share: ExperimentPart,
+  selectedPart: ExperimentPart,
   trials: readonly Trial[],
 ): string {
   const file: PartFile = {
     format: "replicascope-part",
     modelVersion: MODEL_VERSION,
-    order,
+    order: spec,
     inputs: inputs ?? null,
-    ...share,
+    ...selectedPart,
     trials,
   };
   return `${JSON.stringify(file)}\n`;
@@ -70,8 +70,8 @@ function readPart(path: string): PartFile {
 }
 
 /** Everything that the parts of one experiment share. The scenario's path may differ between machines. */
-function getExperimentIdentity({ order: { subject, ...order }, inputs, parts }: PartFile): string {
-  return JSON.stringify([order, inputs, parts]);
+function getExperimentIdentity({ order: { subject, ...spec }, inputs, parts }: PartFile): string {
+  return JSON.stringify([spec, inputs, parts]);
 }
 
 /** The trials in all part files together, in order. Throws an {@link InputError}. */
@@ -79,26 +79,26 @@ export function mergeParts(paths: readonly string[]): Pick<PartFile, "order" | "
   const byPart = new Map<number, { readonly path: string; readonly file: PartFile }>();
   for (const path of paths) {
     const file = readPart(path);
-    const [first] = byPart.values();
-    if (first !== undefined && getExperimentIdentity(first.file) !== getExperimentIdentity(file)) {
-      throw new InputError(`${path}: does not belong to the same experiment as ${first.path}`);
+    const [firstFile] = byPart.values();
+    if (firstFile !== undefined && getExperimentIdentity(firstFile.file) !== getExperimentIdentity(file)) {
+      throw new InputError(`${path}: does not belong to the same experiment as ${firstFile.path}`);
     }
-    const same = byPart.get(file.part);
-    if (same !== undefined) throw new InputError(`${path}: is part ${file.part}, and so is ${same.path}`);
+    const duplicate = byPart.get(file.part);
+    if (duplicate !== undefined) throw new InputError(`${path}: is part ${file.part}, and so is ${duplicate.path}`);
     byPart.set(file.part, { path, file });
   }
-  const [any] = byPart.values();
-  if (any === undefined) throw new InputError("--merge: no file is given");
-  const { parts } = any.file;
-  const inOrder = Array.from({ length: parts }, (_, at) => byPart.get(at + 1)?.file.trials);
-  const missing = inOrder.flatMap((trials, at) => (trials === undefined ? [at + 1] : []));
+  const [anyFile] = byPart.values();
+  if (anyFile === undefined) throw new InputError("--merge: no file is given");
+  const { parts } = anyFile.file;
+  const inOrder = Array.from({ length: parts }, (_, index) => byPart.get(index + 1)?.file.trials);
+  const missing = inOrder.flatMap((trials, index) => (trials === undefined ? [index + 1] : []));
   if (missing.length > 0) {
-    const [next, ...more] = missing;
+    const [firstMissing, ...otherMissing] = missing;
     throw new InputError(
-      `--merge: part ${next} of ${parts} is missing${more.length > 0 ? `, and ${more.length} more` : ""}`,
+      `--merge: part ${firstMissing} of ${parts} is missing${otherMissing.length > 0 ? `, and ${otherMissing.length} more` : ""}`,
     );
   }
   // Use part 1's scenario name, so that the output does not depend on the order of the files.
-  const { order } = (byPart.get(1) ?? any).file;
+  const { order } = (byPart.get(1) ?? anyFile).file;
   return { order, trials: inOrder.flatMap((trials) => trials ?? []) };
 }

@@ -37,19 +37,19 @@ function formatJson(
   results: readonly Result[],
   conclusion: string | undefined,
 ): string {
-  const [first] = results;
+  const [firstResult] = results;
   const end = conclusion === undefined ? {} : { conclusion };
-  const found =
+  const summary =
     results.length === 1
-      ? first?.found
-      : { cases: results.map(({ one, found: own }) => ({ case: one.label, ...own })) };
-  return `${JSON.stringify({ experiment, seed, ...found, ...end })}\n`;
+      ? firstResult?.found
+      : { cases: results.map(({ one, found: caseSummary }) => ({ case: one.label, ...caseSummary })) };
+  return `${JSON.stringify({ experiment, seed, ...summary, ...end })}\n`;
 }
 
 /** The name of a column: `unavailableSeconds` becomes `unavailable_seconds`, as in the tables that the page saves. */
 function columnName(name: string): string {
-  const apart = name.replace(/([A-Z])(?=[A-Z][a-z])/g, "$1_");
-  return apart.replace(/([a-z0-9])([A-Z])/g, "$1_$2").toLowerCase();
+  const separatedName = name.replace(/([A-Z])(?=[A-Z][a-z])/g, "$1_");
+  return separatedName.replace(/([a-z0-9])([A-Z])/g, "$1_$2").toLowerCase();
 }
 
 function csvValue(value: unknown): CsvValue {
@@ -71,27 +71,30 @@ function formatCsvResults(results: readonly Result[], trailingFields: readonly s
 
 /** Trials are numbered consecutively across cases. */
 export function splitByCase(
-  order: ExperimentSpec,
+  spec: ExperimentSpec,
   cases: readonly ReportedCase[],
   trials: readonly Trial[],
 ): readonly (readonly Trial[])[] {
-  return cases.map((_, at) => trials.slice(at * order.trials, (at + 1) * order.trials));
+  return cases.map((_, index) => trials.slice(index * spec.trials, (index + 1) * spec.trials));
 }
 
-/** CSV has no place for the conclusion, so it is returned separately in `beside`. */
+/** CSV has no place for the conclusion, so it is returned separately in `conclusionFields`. */
 export function formatExperimentResults(
-  order: ExperimentSpec,
+  spec: ExperimentSpec,
   { cases, conclude, tabulate, tabulateForTerminal, trailingFields = [] }: ExperimentReporter,
   trials: readonly Trial[],
   format: OutputFormat,
   isTerminal = false,
 ): { readonly text: string; readonly beside?: string } {
-  const byCase = splitByCase(order, cases, trials);
-  const results = cases.map((one, at) => ({ one, found: one.summarise(byCase[at] ?? []) }));
+  const byCase = splitByCase(spec, cases, trials);
+  const results = cases.map((reportedCase, index) => ({
+    one: reportedCase,
+    found: reportedCase.summarise(byCase[index] ?? []),
+  }));
   const conclusion = conclude?.(byCase);
-  if (format === "json") return { text: formatJson(order, results, conclusion) };
-  const beside = conclusion === undefined ? {} : { beside: conclusion };
-  if (format === "csv") return { text: formatCsvResults(results, trailingFields), ...beside };
+  if (format === "json") return { text: formatJson(spec, results, conclusion) };
+  const conclusionFields = conclusion === undefined ? {} : { beside: conclusion };
+  if (format === "csv") return { text: formatCsvResults(results, trailingFields), ...conclusionFields };
   if (format === "text" && isTerminal && tabulateForTerminal !== undefined)
     return { text: formatTextTable(tabulateForTerminal(byCase)) };
   const table = tabulate?.(byCase);

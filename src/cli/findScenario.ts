@@ -44,27 +44,31 @@ export function readScenarioFile(name: string): ParsedWithWarnings<ScenarioFile>
 export async function findScenarioFile(name: string): Promise<ParsedWithWarnings<ScenarioFile>> {
   const file = readScenarioFile(name);
   if (!file.ok) return file;
-  const wanted = scenarioDataFile(file.value);
-  if (wanted === undefined) return file;
+  const required = scenarioDataFile(file.value);
+  if (required === undefined) return file;
   try {
-    const { table, warnings } = await loadScenarioData(wanted, dirname(name));
+    const { table, warnings } = await loadScenarioData(required, dirname(name));
     registerLoadedTable(table);
     return { ok: true, value: withLoadedDataset(file.value, table.data), warnings: [...file.warnings, ...warnings] };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { ok: false, problem: `workload.dataset.file: ${wanted.file}: ${error.message}` };
+    return { ok: false, problem: `workload.dataset.file: ${required.file}: ${error.message}` };
   }
 }
 
 /** Like {@link findScenarioFile}, but also compiles the scenario. Error messages start with `name`. */
 export async function findScenario(name: string, choices: ScenarioOverrides): Promise<ScenarioResult<FoundScenario>> {
-  const whole = await findScenarioFile(name);
-  if (!whole.ok) return { ok: false, problem: `${name}: ${whole.problem}` };
-  const made = compileScenario(whole.value, choices);
-  if (!made.ok) return { ok: false, problem: `${name}: ${made.problem}` };
+  const loaded = await findScenarioFile(name);
+  if (!loaded.ok) return { ok: false, problem: `${name}: ${loaded.problem}` };
+  const compiled = compileScenario(loaded.value, choices);
+  if (!compiled.ok) return { ok: false, problem: `${name}: ${compiled.problem}` };
   return {
     ok: true,
-    value: { ...made.value, actions: whole.value.actions ?? [], warnings: [...whole.warnings, ...made.value.warnings] },
+    value: {
+      ...compiled.value,
+      actions: loaded.value.actions ?? [],
+      warnings: [...loaded.warnings, ...compiled.value.warnings],
+    },
   };
 }
 

@@ -25,13 +25,13 @@ export function parseRangeFlag<Name extends string>(
 ): readonly [Micros, Micros] | undefined {
   const text = flags[flag];
   if (text === undefined) return undefined;
-  const [first = "", second = first, surplus] = text.split("-");
-  const problem = durationTextProblem(first) ?? durationTextProblem(second);
+  const [fromText = "", toText = fromText, extraText] = text.split("-");
+  const problem = durationTextProblem(fromText) ?? durationTextProblem(toText);
   if (problem !== undefined) throw invalidFlagError(flag, problem, text);
-  if (surplus !== undefined) throw invalidFlagError(flag, 'must be two durations, such as "150ms-300ms"', text);
-  if (parseDuration(second) < parseDuration(first))
+  if (extraText !== undefined) throw invalidFlagError(flag, 'must be two durations, such as "150ms-300ms"', text);
+  if (parseDuration(toText) < parseDuration(fromText))
     throw invalidFlagError(flag, "must give the shorter duration first", text);
-  return [parseDuration(first), parseDuration(second)];
+  return [parseDuration(fromText), parseDuration(toText)];
 }
 
 /** The whole number in a flag, from `low` to `high`. It may be written as in `1e3`. */
@@ -56,7 +56,7 @@ export function parseChoiceFlag<Name extends string, Word extends string>(
   choices: readonly Word[],
 ): Word | undefined {
   const text = flags[flag];
-  const chosen = choices.find((choice) => choice === text);
-  if (text !== undefined && chosen === undefined) throw invalidFlagError(flag, `must be ${choices.join(" or ")}`, text);
-  return chosen;
+  const match = choices.find((choice) => choice === text);
+  if (text !== undefined && match === undefined) throw invalidFlagError(flag, `must be ${choices.join(" or ")}`, text);
+  return match;
 }

@@ -33,23 +33,23 @@ import type { Report } from "./publicTypes.ts";
 /** Makes replicas behind channels in this thread, so that messages are copied as they are for a worker. */
 class ChannelProvider implements WorkerProvider {
   /** For each replica, by its number, the function that ends it. */
-  readonly #ends = new Map<number, () => void>();
-  #made = 0;
+  readonly #stopFunctions = new Map<number, () => void>();
+  #createdCount = 0;
 
   runs(): Promise<void> {
     return Promise.resolve();
   }
 
   spawn(): Promise<WorkerPort> {
-    this.#made += 1;
-    const { port1: near, port2: far } = new MessageChannel();
-    this.#ends.set(this.#made, serveReplica(far));
-    return Promise.resolve({ worker: this.#made, port: near });
+    this.#createdCount += 1;
+    const { port1: localPort, port2: remotePort } = new MessageChannel();
+    this.#stopFunctions.set(this.#createdCount, serveReplica(remotePort));
+    return Promise.resolve({ worker: this.#createdCount, port: localPort });
   }
 
   terminate(worker: number): Promise<void> {
-    this.#ends.get(worker)?.();
-    this.#ends.delete(worker);
+    this.#stopFunctions.get(worker)?.();
+    this.#stopFunctions.delete(worker);
     return Promise.resolve();
   }
 }
@@ -71,8 +71,8 @@ function watchSkippedRequests(state: ClusterState, messages: string[]): Observer
     fact: (event) => {
       if (event.source !== "client" || event.fact.kind !== "skipped") return;
       const { requestId, what } = event.fact;
-      const write = state.writes.find((asked) => asked.requestId === requestId);
-      const isAsked = write !== undefined || monitorOf(state).searches.some((asked) => asked.requestId === requestId);
+      const write = state.writes.find((userWrite) => userWrite.requestId === requestId);
+      const isAsked = write !== undefined || monitorOf(state).searches.some((search) => search.requestId === requestId);
       if (!isAsked) return;
       const operation =
         write === undefined ? what : `${write.operation.kind === "put" ? "write" : "delete"} of ${write.operation.id}`;
@@ -111,8 +111,8 @@ function watchIgnoredActions(state: ClusterState, { config }: ScenarioRun, messa
   };
 }
 
-/** Adds the observers that measure a run, and `others`. Returns a function that makes the report at the run's end. */
-function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): () => HeadlessRunResult {
+/** Adds the observers that measure a run, and `extraObservers`. Returns a function that makes the report at the run's end. */
+function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Observer[]): () => HeadlessRunResult {
   const clusters = run.clusters.map(({ state }) => {
     const lines: string[] = [];
     const { fact } = combineObservers([
@@ -126,28 +126,30 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
   const first = present(clusters[0], "a cluster");
   const ofShard = (shard: number) => present(clusters[shard], "a shard").observer;
   const isSharded = run instanceof ShardedRun;
-  const ignored: string[] = [];
+  const ignoredActions: string[] = [];
   if (isSharded) {
     const { sharded } = run;
     sharded.onIgnored = (command, problem) => {
-      ignored.push(describeIgnoredAction({ at: sharded.state.now, command, problem }, sharded.state.config));
+      ignoredActions.push(describeIgnoredAction({ at: sharded.state.now, command, problem }, sharded.state.config));
     };
   }
-  const reportNow = measureRun(run, scenario.title, [isSharded ? { ofShard } : first.observer, ...others]);
+  const reportNow = measureRun(run, scenario.title, [isSharded ? { ofShard } : first.observer, ...extraObservers]);
   const start = performance.now();
   return () => {
-    for (const observer of others) observer.finished?.();
+    for (const observer of extraObservers) observer.finished?.();
     const inClusters = clusters.flatMap(({ state, lines }, shard) => {
-      const rebuild = isSharded ? run.sharded.state.healing.rebuilds.find((one) => one.shard === shard) : undefined;
+      const rebuild = isSharded
+        ? run.sharded.state.healing.rebuilds.find((candidate) => candidate.shard === shard)
+        : undefined;
       const warnings = [...lines, ...listPendingChanges(state, rebuild)];
       return isSharded ? warnings.map((line) => `shard ${shardName(shard)}: ${line}`) : warnings;
     });
     const measured = reportNow((performance.now() - start) / 1_000);
-    const stalled = measured.report.healing?.stalled ?? 0;
+    const stalledCount = measured.report.healing?.stalled ?? 0;
     const inMachines = isSharded
-      ? [...listEarlierStalls(run.sharded, stalled), ...listPendingMachineWork(run.sharded.state)]
+      ? [...listEarlierStalls(run.sharded, stalledCount), ...listPendingMachineWork(run.sharded.state)]
       : [];
-    return { ...measured, state: first.state, leftOut: [...ignored, ...inMachines, ...inClusters] };
+    return { ...measured, state: first.state, leftOut: [...ignoredActions, ...inMachines, ...inClusters] };
   };
 }
 
@@ -156,31 +158,31 @@ export type RunProgressListener = (now: Micros) => void;
 
 /** Returns a predicate that stops the run at `end`, and reports its progress on the way. */
 function createStopHook(run: Run, end: RunMoment, listener: RunProgressListener | undefined): () => boolean {
-  let next = ZERO;
+  let nextReportAt = ZERO;
   return () => {
-    if (listener !== undefined && run.at >= next) {
-      next = after(run.at, micros(end.at / 1_000));
+    if (listener !== undefined && run.at >= nextReportAt) {
+      nextReportAt = after(run.at, micros(end.at / 1_000));
       listener(run.at);
     }
     return end.hash !== undefined && isAtMoment(run, end);
   };
 }
 
-/** Runs `scenario` to its end in the calling thread, with `others` as additional observers. */
+/** Runs `scenario` to its end in the calling thread, with `extraObservers` as additional observers. */
 export function runScenario(
   scenario: ScenarioRun,
-  others: readonly Observer[] = [],
+  extraObservers: readonly Observer[] = [],
   listener?: RunProgressListener | undefined,
 ): HeadlessRunResult {
   const { config, commands, until, events, hash } = scenario;
   const end: RunMoment = { at: until, events, hash };
   const run = createRun({ config }, datasetByName(config.workload.dataset), REPORT_MONITORING);
-  const finish = measure(scenario, run, others);
+  const finish = measure(scenario, run, extraObservers);
   const shouldStop = createStopHook(run, end, listener);
-  for (const timed of commands) {
-    run.runUntil(timed.at, shouldStop);
+  for (const timedCommand of commands) {
+    run.runUntil(timedCommand.at, shouldStop);
     if (isAtMoment(run, end)) return finish();
-    run.take(timed);
+    run.take(timedCommand);
     if (isAtMoment(run, end)) return finish();
   }
   run.runUntil(until, shouldStop);
@@ -191,27 +193,27 @@ export function runScenario(
 /** Runs `scenario` with each replica behind a MessageChannel, so that messages are copied as they are for a worker. */
 export async function runScenarioOverChannels(
   scenario: ScenarioRun,
-  others: readonly Observer[] = [],
+  extraObservers: readonly Observer[] = [],
   listener?: RunProgressListener | undefined,
 ): Promise<HeadlessRunResult> {
   const { config, commands, until, events, hash } = scenario;
   const end: RunMoment = { at: until, events, hash };
   const inputs = { modelVersion: MODEL_VERSION, config, commands };
   const dataset = datasetByName(config.workload.dataset);
-  const begun = replay(inputs, dataset, BEFORE_EVERYTHING, createRun(inputs, dataset, REPORT_MONITORING));
-  const hosts = begun.clusters.map(() => new PortHost(new ChannelProvider()));
+  const startedRun = replay(inputs, dataset, BEFORE_EVERYTHING, createRun(inputs, dataset, REPORT_MONITORING));
+  const hosts = startedRun.clusters.map(() => new PortHost(new ChannelProvider()));
   try {
     const scheduling = { lookahead: true };
     const run =
-      begun instanceof ShardedRun
-        ? new HostedShardedRun(hosts, scheduling, inputs, begun)
-        : new HostedRun(present(hosts[0], "a host"), scheduling, inputs, begun);
-    const finish = measure(scenario, begun, others);
+      startedRun instanceof ShardedRun
+        ? new HostedShardedRun(hosts, scheduling, inputs, startedRun)
+        : new HostedRun(present(hosts[0], "a host"), scheduling, inputs, startedRun);
+    const finish = measure(scenario, startedRun, extraObservers);
     await run.handOver();
-    // The hosted run shares its state with `begun`.
-    const shouldStop = createStopHook(begun, end, listener);
-    if (!isAtMoment(begun, end)) await run.advance(until, shouldStop);
-    while (isShortOfMoment(begun, end)) await run.step(NEVER, shouldStop);
+    // The hosted run shares its state with `startedRun`.
+    const shouldStop = createStopHook(startedRun, end, listener);
+    if (!isAtMoment(startedRun, end)) await run.advance(until, shouldStop);
+    while (isShortOfMoment(startedRun, end)) await run.step(NEVER, shouldStop);
     return finish();
   } finally {
     for (const host of hosts) host.close();

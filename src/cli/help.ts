@@ -40,24 +40,27 @@ export const HELP_ADVICE = ". Use --help to see the options and an example.";
 const HELP: CliOptions = { help: { about: "show this help and exit" } };
 
 /** The options that were given: true for a switch, else the text. A repeated option has one line for each value. */
-export type ParsedOptions<Of extends CliOptions> = {
-  readonly [Name in keyof Of]?: "value" extends keyof Of[Name] ? string : boolean;
+export type ParsedOptions<Options extends CliOptions> = {
+  readonly [Name in keyof Options]?: "value" extends keyof Options[Name] ? string : boolean;
 };
 
 /** Parses `args` according to `options`. Throws an {@link InputError} whose message ends with `advice`. */
-export function readArguments<Of extends CliOptions>(
+export function readArguments<Options extends CliOptions>(
   args: readonly string[],
-  options: Of,
+  options: Options,
   { allowPositionals = false, advice = HELP_ADVICE } = {},
-): { readonly values: ParsedOptions<Of>; readonly positionals: readonly string[] } {
+): { readonly values: ParsedOptions<Options>; readonly positionals: readonly string[] } {
   const kinds = Object.entries(options).map(
     ([name, { value, repeats = false }]) =>
       [name, { type: value === undefined ? "boolean" : "string", multiple: repeats }] as const,
   );
   try {
-    const read = parseArgs({ args: [...args], options: Object.fromEntries(kinds), allowPositionals });
-    const given = Object.entries(read.values).map(([name, all]) => [name, Array.isArray(all) ? all.join("\n") : all]);
-    return { values: Object.fromEntries(given), positionals: read.positionals };
+    const parsed = parseArgs({ args: [...args], options: Object.fromEntries(kinds), allowPositionals });
+    const flagValues = Object.entries(parsed.values).map(([name, value]) => [
+      name,
+      Array.isArray(value) ? value.join("\n") : value,
+    ]);
+    return { values: Object.fromEntries(flagValues), positionals: parsed.positionals };
   } catch (error) {
     // The other sentences of Node's error are for programmers.
     throw new InputError(`${errorMessage(error).split(/\.\s/)[0]}${advice}`);

@@ -21,8 +21,8 @@ export class HistoryRecorder {
   readonly observer: Observer;
   readonly #sink: LineSink;
   readonly #maxHeldLines: number;
-  readonly #held: HeldLine[] = [];
-  readonly #postponed: HeldLine[] = [];
+  readonly #heldLines: HeldLine[] = [];
+  readonly #postponedLines: HeldLine[] = [];
   #latestTime = ZERO;
 
   constructor(sink: LineSink, maxHeldLines = MAX_HELD_LINES) {
@@ -32,8 +32,8 @@ export class HistoryRecorder {
       ...this.#observeCluster(""),
       ofShard: (shard) => this.#observeCluster(`${shardName(shard)}.`),
       finished: () => {
-        for (const line of this.#held.splice(0)) this.#write(line);
-        for (const line of this.#postponed.splice(0)) this.#write(line, this.#latestTime);
+        for (const line of this.#heldLines.splice(0)) this.#write(line);
+        for (const line of this.#postponedLines.splice(0)) this.#write(line, this.#latestTime);
       },
     };
   }
@@ -72,12 +72,12 @@ export class HistoryRecorder {
   #add(fields: HeldLine["fields"]): HeldLine {
     const line = { fields, isWithdrawn: false };
     this.#latestTime = later(this.#latestTime, fields.time);
-    if (fields.type === "info" || this.#held.length > 0) this.#held.push(line);
+    if (fields.type === "info" || this.#heldLines.length > 0) this.#heldLines.push(line);
     else this.#write(line);
-    if (this.#held.length >= this.#maxHeldLines) {
-      for (const held of this.#held.splice(0)) {
-        if (held.fields.type === "info") this.#postponed.push(held);
-        else this.#write(held);
+    if (this.#heldLines.length >= this.#maxHeldLines) {
+      for (const heldLine of this.#heldLines.splice(0)) {
+        if (heldLine.fields.type === "info") this.#postponedLines.push(heldLine);
+        else this.#write(heldLine);
       }
     }
     return line;

@@ -16,6 +16,6 @@ export function describeIgnoredAction({ at, command, problem }: IgnoredAction, c
   if (problem.isLate) return `At ${toSeconds(at).toFixed(1)} s: ${problem.message}`;
   const [action] = commandsToActions([{ at, command }], config);
   const keys = ["machine", "replica", "from"].flatMap((key) => (action === undefined ? [] : Reflect.get(action, key)));
-  const whose = keys.find((value) => typeof value === "string");
-  return `${currentSpelling(action?.do ?? command.kind)}${whose === undefined ? "" : ` of ${whose}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
+  const targetName = keys.find((value) => typeof value === "string");
+  return `${currentSpelling(action?.do ?? command.kind)}${targetName === undefined ? "" : ` of ${targetName}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
 }

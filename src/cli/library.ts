@@ -35,10 +35,10 @@ const textWarnings = new WeakMap<Scenario, readonly string[]>();
 
 /** Reads the text of a scenario file. Throws a `ScenarioError` if anything in it is wrong. */
 export function parseScenario(text: string): Scenario {
-  const read = parseScenarioText(text);
-  if (!read.ok) throw new ScenarioError(read.problem);
-  textWarnings.set(read.value, read.warnings);
-  return read.value;
+  const parsed = parseScenarioText(text);
+  if (!parsed.ok) throw new ScenarioError(parsed.problem);
+  textWarnings.set(parsed.value, parsed.warnings);
+  return parsed.value;
 }
 
 function validateSeed({ seed }: RunChoices): number | undefined {
@@ -96,12 +96,12 @@ function validateDrillOptions(options: DrillOptions): SearchChoices & Pick<Drill
 }
 
 /** An unknown option is no error, because a program may pass one object to several functions. */
-function warnAboutUnknownOptions(options: DrillOptions, known: readonly string[]): readonly string[] {
+function warnAboutUnknownOptions(options: DrillOptions, knownOptions: readonly string[]): readonly string[] {
   return Object.keys(options)
-    .filter((name) => !known.includes(name))
+    .filter((name) => !knownOptions.includes(name))
     .map(
       (name) =>
-        `drill() ignores the unknown option ${JSON.stringify(name)}. Its options are ${formatList(known)}. To enforce a limit, check the report's figures.`,
+        `drill() ignores the unknown option ${JSON.stringify(name)}. Its options are ${formatList(knownOptions)}. To enforce a limit, check the report's figures.`,
     );
 }
 
@@ -113,19 +113,24 @@ export async function drill(
   scenarios: Scenario | readonly Scenario[],
   options: DrillOptions = {},
 ): Promise<DrillReport> {
-  const given = [scenarios].flat();
-  if (given.length < 1 || given.length > MAX_CLUSTERS)
-    throw new ScenarioError(`scenarios: must be a list of 1 to ${MAX_CLUSTERS} scenarios, not ${given.length}`);
-  const files = given.map((scenario, at) => {
-    const checked = checkScenario(scenario);
-    if (checked.ok) return { file: checked.value, warnings: textWarnings.get(scenario) ?? [] };
-    throw new ScenarioError(Array.isArray(scenarios) ? `scenarios[${at}]: ${checked.problem}` : checked.problem);
+  const scenarioList = [scenarios].flat();
+  if (scenarioList.length < 1 || scenarioList.length > MAX_CLUSTERS)
+    throw new ScenarioError(`scenarios: must be a list of 1 to ${MAX_CLUSTERS} scenarios, not ${scenarioList.length}`);
+  const files = scenarioList.map((scenario, index) => {
+    const checkResult = checkScenario(scenario);
+    if (checkResult.ok) return { file: checkResult.value, warnings: textWarnings.get(scenario) ?? [] };
+    throw new ScenarioError(
+      Array.isArray(scenarios) ? `scenarios[${index}]: ${checkResult.problem}` : checkResult.problem,
+    );
   });
   const clusters = unwrap(clustersOfScenarios(files));
   const choices = validateDrillOptions(options);
-  const ignored = warnAboutUnknownOptions(options, Object.keys(choices));
-  const warned = clusters.map((cluster) => ({ ...cluster, warnings: [...ignored, ...cluster.warnings] }));
+  const optionWarnings = warnAboutUnknownOptions(options, Object.keys(choices));
+  const clustersWithWarnings = clusters.map((cluster) => ({
+    ...cluster,
+    warnings: [...optionWarnings, ...cluster.warnings],
+  }));
   installFastestKernel();
   const runner = createInThreadPool(runTrial);
-  return buildDrillReport(await executeDrill(planDrill(warned, choices.seeds), choices, runner));
+  return buildDrillReport(await executeDrill(planDrill(clustersWithWarnings, choices.seeds), choices, runner));
 }

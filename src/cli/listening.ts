@@ -36,9 +36,9 @@ export async function listenOnPort(server: Server, host: string, port: number, i
       );
     await once(server.listen(0, host), "listening");
   }
-  const bound = server.address();
-  if (bound === null || typeof bound === "string") throw new Error("The server has no port.");
-  return bound.port;
+  const boundAddress = server.address();
+  if (boundAddress === null || typeof boundAddress === "string") throw new Error("The server has no port.");
+  return boundAddress.port;
 }
 
 export interface NetworkAddress {
@@ -58,8 +58,8 @@ export function listNetworkAddresses(
   interfaces: Readonly<Record<string, readonly InterfaceAddress[] | undefined>>,
 ): readonly NetworkAddress[] {
   return Object.entries(interfaces)
-    .flatMap(([interfaceName, all = []]) =>
-      all
+    .flatMap(([interfaceName, addresses = []]) =>
+      addresses
         .filter(({ family, internal }) => family === "IPv4" && !internal)
         .map(({ address, mac }) => {
           const isUnlikely =

@@ -31,9 +31,9 @@ function help(): string {
 async function main(args: readonly string[]): Promise<number> {
   const [name = ""] = args;
   if (name === "" || name.startsWith("-")) return await serve(args, dirname(import.meta.dirname));
-  const known = Object.keys(commands);
+  const commandNames = Object.keys(commands);
   return reportProblem(
-    `Unknown command ${JSON.stringify(name)}. The commands are ${known.join(", ")}${suggestWord(name, known)}`,
+    `Unknown command ${JSON.stringify(name)}. The commands are ${commandNames.join(", ")}${suggestWord(name, commandNames)}`,
   );
 }
 

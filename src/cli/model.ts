@@ -33,17 +33,17 @@ async function waitToRetry({ status, seconds, number }: Retry): Promise<void> {
 async function downloadWithProgress(file: ModelFile, options: ModelOptions, hasProxy: boolean): Promise<void> {
   const { isTTY } = process.stderr;
   const step = isTTY ? 1 : 25;
-  let shown: number | undefined;
+  let shownPercent: number | undefined;
   const onProgress = (bytes: number): void => {
     const percent = step * Math.floor((100 * bytes) / file.bytes / step);
     const line = `  ${file.path}: ${percent}% of ${(file.bytes / 1e6).toFixed(1)} MB`;
-    if (percent !== shown) process.stderr.write(isTTY ? `\r${line}` : `${line}\n`);
-    shown = percent;
+    if (percent !== shownPercent) process.stderr.write(isTTY ? `\r${line}` : `${line}\n`);
+    shownPercent = percent;
   };
   try {
     await downloadModelFile(file, { ...options, hasProxy, onProgress, waitToRetry });
   } finally {
-    if (isTTY && shown !== undefined) process.stderr.write("\n");
+    if (isTTY && shownPercent !== undefined) process.stderr.write("\n");
   }
 }
 
@@ -53,11 +53,11 @@ async function main(args: readonly string[]): Promise<number> {
   // With a handler, a signal waits for the file that is being written.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.on(signal, () => process.exit(128 + constants.signals[signal]));
-  const needed = Object.values(MODEL_FILES).filter((file) => needsDownload(folder, file));
-  const hasProxy = needed.length > 0 && (await installProxy());
-  if (needed.length > 0) console.error(`Downloading ${MODEL_REPOSITORY} from ${endpoint}`);
+  const missingFiles = Object.values(MODEL_FILES).filter((file) => needsDownload(folder, file));
+  const hasProxy = missingFiles.length > 0 && (await installProxy());
+  if (missingFiles.length > 0) console.error(`Downloading ${MODEL_REPOSITORY} from ${endpoint}`);
   try {
-    for (const file of needed) await downloadWithProgress(file, options, hasProxy);
+    for (const file of missingFiles) await downloadWithProgress(file, options, hasProxy);
   } catch (error) {
     if (!(error instanceof HubUnavailableError)) throw error;
     reportProblem(error.message);

@@ -37,7 +37,7 @@ function clampCosine(score: number): number {
 export function findNearestRows(data: Rows, queries: Rows, k: number): readonly NearestRows[] {
   const items = toItems(data);
   return queries.ids.map((_, row) => {
-    const found = findNearest(items, () => items, createEmbedding(rowOf(queries, row)), k);
-    return { ids: found.map(({ item }) => item.id), scores: found.map(({ score }) => clampCosine(score)) };
+    const nearest = findNearest(items, () => items, createEmbedding(rowOf(queries, row)), k);
+    return { ids: nearest.map(({ item }) => item.id), scores: nearest.map(({ score }) => clampCosine(score)) };
   });
 }

@@ -47,21 +47,21 @@ function measureQuorumFrom(state: ClusterState, id: ReplicaId | undefined): Quor
 function measureQuorum(state: ClusterState): QuorumStatus {
   const leader = liveLeader(state);
   if (leader !== undefined) return measureQuorumFrom(state, leader.id);
-  const running = committedMembers(state).voters.filter((id) => state.members[slotOf(id)]?.alive);
-  const views = running.map((id) => measureQuorumFrom(state, id));
+  const runningVoters = committedMembers(state).voters.filter((id) => state.members[slotOf(id)]?.alive);
+  const views = runningVoters.map((id) => measureQuorumFrom(state, id));
   return views.toSorted((a, b) => b.availableVoters - a.availableVoters)[0] ?? measureQuorumFrom(state, undefined);
 }
 
-function formatQuorum(voters: number, needed: number, available: number): string {
-  return `${voters} ${voters === 1 ? "voter" : "voters"}, ${needed} needed, ${available} reachable`;
+function formatQuorum(voters: number, required: number, available: number): string {
+  return `${voters} ${voters === 1 ? "voter" : "voters"}, ${required} needed, ${available} reachable`;
 }
 
 /** Describes the membership change made by one action's requests. */
-function describeChange(orders: readonly OperatorRequest[]): string {
-  const [joining, leaving] = [joiningReplicas(orders).map(nameOf), leavingReplicas(orders).map(nameOf)];
-  if (leaving.length === 0) return `The addition of ${formatList(joining)}`;
-  if (joining.length === 0) return `The removal of ${formatList(leaving)}`;
-  return `The replacement of ${formatList(leaving)} by ${formatList(joining)}`;
+function describeChange(requests: readonly OperatorRequest[]): string {
+  const [joiningNames, leavingNames] = [joiningReplicas(requests).map(nameOf), leavingReplicas(requests).map(nameOf)];
+  if (leavingNames.length === 0) return `The addition of ${formatList(joiningNames)}`;
+  if (joiningNames.length === 0) return `The removal of ${formatList(leavingNames)}`;
+  return `The replacement of ${formatList(leavingNames)} by ${formatList(joiningNames)}`;
 }
 
 /** An observer that adds one warning for each action whose membership change the leader rejects. */
@@ -85,21 +85,23 @@ export function watchRejectedChanges(warnings: string[]): Observer {
 
 function suggestRemedy(
   { voters, needed, availableVoters, reachable }: QuorumStatus,
-  orders: readonly OperatorRequest[],
+  requests: readonly OperatorRequest[],
 ): string {
   const hasQuorum = availableVoters >= needed;
-  const awaited = [...new Set([...voters, ...joiningReplicas(orders)])];
-  const away = awaited.filter((id) => !reachable.includes(id) && !(hasQuorum && leavingReplicas(orders).includes(id)));
-  if (away.length === 0) return RUN_LONGER;
-  const cause = `${formatList(away.map(nameOf))} ${away.length === 1 ? "is" : "are"} unreachable.`;
+  const awaitedReplicas = [...new Set([...voters, ...joiningReplicas(requests)])];
+  const unreachableReplicas = awaitedReplicas.filter(
+    (id) => !reachable.includes(id) && !(hasQuorum && leavingReplicas(requests).includes(id)),
+  );
+  if (unreachableReplicas.length === 0) return RUN_LONGER;
+  const cause = `${formatList(unreachableReplicas.map(nameOf))} ${unreachableReplicas.length === 1 ? "is" : "are"} unreachable.`;
   if (!hasQuorum) return `${cause} Restart or reconnect enough voters for a quorum.`;
-  return `${cause} Restart or reconnect ${away.length === 1 ? "it" : "them"}, or increase "until".`;
+  return `${cause} Restart or reconnect ${unreachableReplicas.length === 1 ? "it" : "them"}, or increase "until".`;
 }
 
 /** What keeps the controller from recording a change; undefined if nothing does, or if there is no controller. */
 function explainControllerWait(state: ClusterState, { needed, availableVoters }: QuorumStatus): string | undefined {
-  const facts = readControllerFacts(state);
-  if (facts === undefined) return undefined;
+  const controllerFacts = readControllerFacts(state);
+  if (controllerFacts === undefined) return undefined;
   if (state.controller?.status === "down") return 'The controller is down. Start it with "restartController".';
   if (state.controller?.status === "paused") return 'The controller is paused. Resume it with "resumeController".';
   const group = state.controller?.placement?.group;
@@ -108,10 +110,11 @@ function explainControllerWait(state: ClusterState, { needed, availableVoters }:
     return group.members.some(({ status }) => status === "wiped")
       ? 'The controller has lost its majority, and a wiped member has no vote. Rebuild it with "restartController".'
       : `The controller has lost its majority. Restart or reconnect members until ${group.needed} of ${group.members.length} are together.`;
-  const able = listRunningReplicas(state).filter((id) => facts.eligible.includes(id));
-  if (facts.eligible.length === 0) return 'No replica is in sync. Choose a leader with "promote".';
-  if (able.length === 0) return 'No in-sync replica is running. Bring one back, or choose a leader with "promote".';
-  if (!able.some((id) => facts.connected.includes(id)))
+  const eligibleReplicas = listRunningReplicas(state).filter((id) => controllerFacts.eligible.includes(id));
+  if (controllerFacts.eligible.length === 0) return 'No replica is in sync. Choose a leader with "promote".';
+  if (eligibleReplicas.length === 0)
+    return 'No in-sync replica is running. Bring one back, or choose a leader with "promote".';
+  if (!eligibleReplicas.some((id) => controllerFacts.connected.includes(id)))
     return "No replica that may lead can reach the controller. Reconnect one.";
   if (availableVoters >= needed) return undefined;
   return `Too few replicas are connected for an in-sync set of ${needed}. Restart or reconnect a replica.`;
@@ -131,9 +134,9 @@ function describeStalledHealing(quorum: QuorumStatus, { copy, from, to }: Rebuil
   );
 }
 
-/** A warning for the `stalled` rebuilds that {@link listPendingChanges} no longer finds at the end. */
-export function listEarlierStalls({ state, clusters }: ShardedWorld, stalled: number): readonly string[] {
-  const ongoing = state.healing.rebuilds.filter((rebuild) => {
+/** A warning for the `stalledCount` rebuilds that {@link listPendingChanges} no longer finds at the end. */
+export function listEarlierStalls({ state, clusters }: ShardedWorld, stalledCount: number): readonly string[] {
+  const ongoingStalls = state.healing.rebuilds.filter((rebuild) => {
     const cluster = clusters[rebuild.shard];
     return (
       cluster !== undefined &&
@@ -141,10 +144,10 @@ export function listEarlierStalls({ state, clusters }: ShardedWorld, stalled: nu
       describeStalledHealing(measureQuorum(cluster), rebuild) !== undefined
     );
   });
-  const earlier = stalled - ongoing.length;
-  if (earlier <= 0) return [];
+  const earlierStallCount = stalledCount - ongoingStalls.length;
+  if (earlierStallCount <= 0) return [];
   return [
-    `Healing stopped a shard ${earlier === 1 ? "once" : `${earlier} times`} during the run, because a new voter failed before the replica that it replaced was removed.`,
+    `Healing stopped a shard ${earlierStallCount === 1 ? "once" : `${earlierStallCount} times`} during the run, because a new voter failed before the replica that it replaced was removed.`,
   ];
 }
 
@@ -153,25 +156,26 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
   if (state.group === undefined) return [];
   const quorum = measureQuorum(state);
   const hasController = state.controller !== undefined;
-  const stalled = rebuild === undefined || hasController ? undefined : describeStalledHealing(quorum, rebuild);
-  if (stalled !== undefined) return [stalled];
+  const stallText = rebuild === undefined || hasController ? undefined : describeStalledHealing(quorum, rebuild);
+  if (stallText !== undefined) return [stallText];
   const numbers = hasController
     ? ""
     : ` (${formatQuorum(quorum.voters.length, quorum.needed, quorum.availableVoters)})`;
   const purpose =
     rebuild === undefined ? "" : ` (healing from ${machineName(rebuild.from)} to ${machineName(rebuild.to)})`;
-  return groupRequestsByAction(state.group.orders).map((orders, position) => {
-    const [first] = orders;
-    const isQueued = position > 0 && (first?.kind === "restarts" || state.config.cluster.rules.oneChangeAtATime);
+  return groupRequestsByAction(state.group.orders).map((requests, position) => {
+    const [currentRequest] = requests;
+    const isQueued =
+      position > 0 && (currentRequest?.kind === "restarts" || state.config.cluster.rules.oneChangeAtATime);
     const remedy = isQueued
       ? "It was queued behind an earlier action."
-      : (explainControllerWait(state, quorum) ?? suggestRemedy(quorum, orders));
-    if (first?.kind !== "restarts") {
-      return `${describeChange(orders)}${purpose} was still pending at the end of the run${numbers}. ${remedy}`;
+      : (explainControllerWait(state, quorum) ?? suggestRemedy(quorum, requests));
+    if (currentRequest?.kind !== "restarts") {
+      return `${describeChange(requests)}${purpose} was still pending at the end of the run${numbers}. ${remedy}`;
     }
-    const remaining = allMembersOf(committedMembers(state)).filter((id) => !first.stopped.includes(id));
-    const blocked = first.isBlocked ? ` ${describeBlockedRestart(state, quorum)}` : "";
-    return `${describePendingRestart(remaining.map(nameOf))}${blocked} ${remedy}`;
+    const remaining = allMembersOf(committedMembers(state)).filter((id) => !currentRequest.stopped.includes(id));
+    const blockedNote = currentRequest.isBlocked ? ` ${describeBlockedRestart(state, quorum)}` : "";
+    return `${describePendingRestart(remaining.map(nameOf))}${blockedNote} ${remedy}`;
   });
 }
 
@@ -185,16 +189,16 @@ function describeBlockedRestart(
 }
 
 function describePendingRestart(remaining: readonly string[]): string {
-  const rest = remaining.length === 0 ? "" : `, with ${formatList(remaining)} still to restart`;
-  return `The rolling restart had not finished at the end of the run${rest}.`;
+  const remainingNote = remaining.length === 0 ? "" : `, with ${formatList(remaining)} still to restart`;
+  return `The rolling restart had not finished at the end of the run${remainingNote}.`;
 }
 
 function explainRestartWait({ restarts, machines }: ShardedState): string {
   if (restarts?.phase === "spares") return "Stopping another machine would leave a shard without a quorum.";
   if (restarts?.phase !== "catchesUp" || restarts.turn.length === 0) return RUN_LONGER;
-  const crashed = machines.filter(({ id, isUp }) => !isUp && restarts.turn.includes(id)).map(({ id }) => id);
-  return crashed.length > 0
-    ? `It was waiting for ${formatList(crashed.map(machineName))}, which had crashed.`
+  const crashedMachines = machines.filter(({ id, isUp }) => !isUp && restarts.turn.includes(id)).map(({ id }) => id);
+  return crashedMachines.length > 0
+    ? `It was waiting for ${formatList(crashedMachines.map(machineName))}, which had crashed.`
     : `It was waiting for ${formatList(restarts.turn.map(machineName))} to catch up.`;
 }
 
@@ -205,14 +209,14 @@ export function listPendingMachineWork(state: ShardedState): readonly string[] {
   if (restarts !== undefined) {
     warnings.push(`${describePendingRestart(restarts.open.map(machineName))} ${explainRestartWait(state)}`);
   }
-  const leaving = machines.filter(({ isLeaving }) => isLeaving).map(({ id }) => id);
-  for (const id of leaving) {
-    const { length } = table.filter((places) => places.includes(id));
+  const leavingMachines = machines.filter(({ isLeaving }) => isLeaving).map(({ id }) => id);
+  for (const id of leavingMachines) {
+    const { length } = table.filter((placement) => placement.includes(id));
     warnings.push(
       `The removal of ${machineName(id)} was still pending at the end of the run, with ${length} ${length === 1 ? "replica" : "replicas"} left to move.`,
     );
   }
-  const moves = listPendingMoves(state).filter(({ from }) => !leaving.includes(from));
+  const moves = listPendingMoves(state).filter(({ from }) => !leavingMachines.includes(from));
   const shards = [...new Set(moves.map(({ shard }) => shardName(shard)))];
   if (moves.length > 0) {
     warnings.push(

@@ -43,8 +43,8 @@ function getCacheControl(path: string): string {
 }
 
 /** Only gzip is offered, because browsers do not accept Brotli over plain HTTP. */
-function acceptsGzip(accepted: string | string[] | undefined): boolean {
-  return /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(String(accepted ?? ""));
+function acceptsGzip(acceptEncoding: string | string[] | undefined): boolean {
+  return /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(String(acceptEncoding ?? ""));
 }
 
 /** Short URLs and the files that they serve. */
@@ -75,13 +75,13 @@ export function createPageServer(files: ReadonlyMap<string, Uint8Array>, classSe
   };
   const server = createServer((request, response) => {
     const { method, url = "", headers: requestHeaders } = request;
-    const [asked = ""] = url.split(/[?#]/, 1);
-    if (classServer?.takes(asked, request, response) === true || answerModelRequest(request, response)) return;
-    const path = PAGES.get(asked) ?? asked;
+    const [requestPath = ""] = url.split(/[?#]/, 1);
+    if (classServer?.takes(requestPath, request, response) === true || answerModelRequest(request, response)) return;
+    const path = PAGES.get(requestPath) ?? requestPath;
     const file = files.get(path);
-    const location = redirectTypo(asked);
-    const refuse = (status: number, why: string, headers = {}) =>
-      response.writeHead(status, { "Content-Type": "text/plain; charset=utf-8", ...headers }).end(why);
+    const location = redirectTypo(requestPath);
+    const refuse = (status: number, reason: string, headers = {}) =>
+      response.writeHead(status, { "Content-Type": "text/plain; charset=utf-8", ...headers }).end(reason);
     if (method !== "GET" && method !== "HEAD")
       refuse(405, "This server only hands out files.\n", { Allow: "GET, HEAD" });
     else if (location !== undefined) response.writeHead(302, { Location: location }).end();

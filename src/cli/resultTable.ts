@@ -5,10 +5,10 @@ import { layOutTable, measureWidth, TEXT_COLUMNS, wrapAtSpaces } from "./textLay
 
 /** A table that is too wide for the terminal continues in further blocks, which repeat the first column. */
 export function formatTextTable({ header, rows, notes, conclusion, findings }: ResultTable): string {
-  const all = [...header, ...rows];
-  const columns = all[0]?.length ?? 0;
+  const allRows = [...header, ...rows];
+  const columns = allRows[0]?.length ?? 0;
   const layOut = (from: number, to: number): readonly string[] =>
-    layOutTable(all.map((row) => [...row.slice(0, 1), ...row.slice(from, to)]));
+    layOutTable(allRows.map((row) => [...row.slice(0, 1), ...row.slice(from, to)]));
   const blocks: string[] = [];
   for (let from = 1; from < columns; ) {
     let to = from + 1;

@@ -26,20 +26,20 @@ interface Terminal {
 export class TerminalProgress {
   readonly #terminal: Terminal;
   readonly #clock: () => number;
-  #next: number;
+  #nextUpdateAt: number;
   #isShown = false;
 
   constructor(terminal: Terminal, clock: () => number = () => performance.now()) {
     this.#terminal = terminal;
     this.#clock = clock;
-    this.#next = terminal.isTTY === true ? clock() + PROGRESS_DELAY_MS : Number.POSITIVE_INFINITY;
+    this.#nextUpdateAt = terminal.isTTY === true ? clock() + PROGRESS_DELAY_MS : Number.POSITIVE_INFINITY;
   }
 
   /** Updates the line. `getText` is called only when an update is due. */
   tell(getText: () => string): void {
     const now = this.#clock();
-    if (now < this.#next) return;
-    this.#next = now + PROGRESS_INTERVAL_MS;
+    if (now < this.#nextUpdateAt) return;
+    this.#nextUpdateAt = now + PROGRESS_INTERVAL_MS;
     this.#isShown = true;
     this.#terminal.write(CLEAR + getText());
   }
@@ -71,7 +71,7 @@ function combineEvaluations(judgements: readonly ReportEvaluation[]): ReportEval
 
 /** Runs a scenario with its own seed and, if `seeds` is given, the seeds after it. `observers` observe every run. */
 export async function runSeeds(
-  own: Scenario,
+  baseScenario: Scenario,
   { seeds, host }: Pick<SimOptions, "seeds" | "host">,
   observers: readonly Observer[],
 ): Promise<SeedResults> {
@@ -81,27 +81,32 @@ export async function runSeeds(
   const judgements: ReportEvaluation[] = [];
   const warnings: string[] = [];
   const puzzleResults: string[] = [];
-  const end = toSeconds(own.until);
-  for (let at = 0; at < (seeds ?? 1); at += 1) {
-    const scenario = { ...own, config: { ...own.config, seed: own.config.seed + at } };
-    const which = seeds === undefined ? "" : `Run ${at + 1} of ${seeds}: `;
+  const end = toSeconds(baseScenario.until);
+  for (let index = 0; index < (seeds ?? 1); index += 1) {
+    const scenario = { ...baseScenario, config: { ...baseScenario.config, seed: baseScenario.config.seed + index } };
+    const runLabel = seeds === undefined ? "" : `Run ${index + 1} of ${seeds}: `;
     const { report, leftOut } = await run(scenario, observers, (now) =>
-      progress.tell(() => `${which}${Math.floor(toSeconds(now))} of ${end} seconds simulated`),
+      progress.tell(() => `${runLabel}${Math.floor(toSeconds(now))} of ${end} seconds simulated`),
     );
     reports.push(report);
     const puzzle = combineEvaluations(validatePuzzleSolution(scenario));
-    const { exitCode, reasons } = combineEvaluations([evaluateReport(report, own.expect, own.require), puzzle]);
-    const named = (lines: readonly string[]) =>
+    const { exitCode, reasons } = combineEvaluations([
+      evaluateReport(report, baseScenario.expect, baseScenario.require),
+      puzzle,
+    ]);
+    const prefixWithSeed = (lines: readonly string[]) =>
       seeds === undefined ? lines : lines.map((line) => `seed ${report.seed}: ${line}`);
-    judgements.push({ exitCode, reasons: named(reasons) });
-    puzzleResults.push(...named(puzzle.reasons));
-    const told = leftOut.length <= MAX_WARNINGS ? leftOut : leftOut.slice(0, MAX_WARNINGS);
-    const more = leftOut.length - told.length;
+    judgements.push({ exitCode, reasons: prefixWithSeed(reasons) });
+    puzzleResults.push(...prefixWithSeed(puzzle.reasons));
+    const shownWarnings = leftOut.length <= MAX_WARNINGS ? leftOut : leftOut.slice(0, MAX_WARNINGS);
+    const hiddenCount = leftOut.length - shownWarnings.length;
     const lines = [
-      ...told,
-      ...(more === 0 ? [] : [`${more} more ${more === 1 ? "warning is" : "warnings are"} not shown.`]),
+      ...shownWarnings,
+      ...(hiddenCount === 0
+        ? []
+        : [`${hiddenCount} more ${hiddenCount === 1 ? "warning is" : "warnings are"} not shown.`]),
     ];
-    for (const line of named(lines)) warnings.push(line);
+    for (const line of prefixWithSeed(lines)) warnings.push(line);
   }
   progress.end();
   return { reports, warnings, puzzleResults, ...combineEvaluations(judgements) };

@@ -27,82 +27,83 @@ interface ScenarioData {
 const EMBEDDER_ADVICE = '"embedder": "minilm" or "lexical" to workload.dataset.';
 
 /** Looks for the wanted vectors under the name that "Save with vectors" gives them. */
-function findSavedCopy(wanted: RequiredDataset, folders: readonly string[]): ScenarioData | undefined {
-  if (wanted.digest === undefined) return undefined;
-  const name = nameSavedFile(wanted.file);
+function findSavedCopy(required: RequiredDataset, folders: readonly string[]): ScenarioData | undefined {
+  if (required.digest === undefined) return undefined;
+  const name = nameSavedFile(required.file);
   for (const folder of new Set(folders)) {
     const bytes = tryReadFile(join(folder, name));
     if (typeof bytes === "string" || !isSavedVectorFile(bytes)) continue;
-    const read = readSavedVectors(name, bytes);
+    const readResult = readSavedVectors(name, bytes);
     if (
-      read.ok &&
-      read.table.data.digest === wanted.digest &&
-      read.table.data.queryEmbedder === findTextEmbedder(wanted)
+      readResult.ok &&
+      readResult.table.data.digest === required.digest &&
+      readResult.table.data.queryEmbedder === findTextEmbedder(required)
     ) {
-      printNotes(name, [read.taken]);
-      return { table: read.table, warnings: [] };
+      printNotes(name, [readResult.taken]);
+      return { table: readResult.table, warnings: [] };
     }
-    printNotes(name, [read.ok ? "The file does not hold this run's vectors." : read.problem.message]);
+    printNotes(name, [readResult.ok ? "The file does not hold this run's vectors." : readResult.problem.message]);
   }
   return undefined;
 }
 
-async function readVectorData(wanted: RequiredDataset, path: string, bytes: Uint8Array): Promise<ScenarioData> {
-  const read = await readDataFile(path, bytes, { ...choicesIn(wanted), wanted: wanted.digest });
-  if (!read.ok) {
-    const { message, hasTexts } = read.problem;
+async function readVectorData(required: RequiredDataset, path: string, bytes: Uint8Array): Promise<ScenarioData> {
+  const readResult = await readDataFile(path, bytes, { ...choicesIn(required), wanted: required.digest });
+  if (!readResult.ok) {
+    const { message, hasTexts } = readResult.problem;
     throw new InputError(hasTexts ? `${message} To embed the file's texts, add ${EMBEDDER_ADVICE}` : message);
   }
-  const { table, taken, notes = [], doubt } = read;
-  checkMatch(wanted, table.data);
-  const named = wanted.queryEmbedder && EMBEDDERS[wanted.queryEmbedder];
-  if (named !== undefined && named.dimension !== table.data.dimension)
+  const { table, taken, notes = [], doubt } = readResult;
+  checkMatch(required, table.data);
+  const namedEmbedder = required.queryEmbedder && EMBEDDERS[required.queryEmbedder];
+  if (namedEmbedder !== undefined && namedEmbedder.dimension !== table.data.dimension)
     throw new InputError(
-      `The vectors have ${table.data.dimension} numbers, but ${named.label} gives ${named.dimension}. Remove "queryEmbedder".`,
+      `The vectors have ${table.data.dimension} numbers, but ${namedEmbedder.label} gives ${namedEmbedder.dimension}. Remove "queryEmbedder".`,
     );
-  printNotes(wanted.file, [taken, ...notes]);
+  printNotes(required.file, [taken, ...notes]);
   if (doubt === undefined) return { table, warnings: [] };
   const advice =
     doubt.textColumn === undefined
       ? ""
       : ` To embed the texts instead, add "textColumn": ${JSON.stringify(doubt.textColumn)} and ${EMBEDDER_ADVICE}`;
-  return { table, warnings: [`${wanted.file}: ${doubt.message}${advice}`] };
+  return { table, warnings: [`${required.file}: ${doubt.message}${advice}`] };
 }
 
-function checkMatch(wanted: RequiredDataset, data: RequiredDataset): void {
-  const mismatch = describeFileMismatch(wanted, data);
+function checkMatch(required: RequiredDataset, data: RequiredDataset): void {
+  const mismatch = describeFileMismatch(required, data);
   if (mismatch !== undefined) throw new InputError(mismatch);
 }
 
-async function embedOnce(wanted: RequiredDataset, file: TextFile, embedder: EmbedderName): Promise<LoadedTable> {
+async function embedOnce(required: RequiredDataset, file: TextFile, embedder: EmbedderName): Promise<LoadedTable> {
   const { label } = EMBEDDERS[embedder];
-  const mismatch = describeTextMismatch(wanted, file);
+  const mismatch = describeTextMismatch(required, file);
   if (mismatch !== undefined) throw new InputError(mismatch);
   const key = JSON.stringify({ ...file.source, embedder });
-  const known = embeddedTables.get(key);
-  if (known !== undefined) return known;
-  const loaded = await loadEmbedder(embedder);
-  printNotes(wanted.file, [file.taken, ...file.notes, `Embedding the texts with ${label}.`]);
-  const table = await embedTexts(file, loaded);
+  const cachedTable = embeddedTables.get(key);
+  if (cachedTable !== undefined) return cachedTable;
+  const textEmbedder = await loadEmbedder(embedder);
+  printNotes(required.file, [file.taken, ...file.notes, `Embedding the texts with ${label}.`]);
+  const table = await embedTexts(file, textEmbedder);
   embeddedTables.set(key, table);
   return table;
 }
 
-async function readNamedFile(wanted: RequiredDataset, path: string): Promise<ScenarioData> {
+async function readNamedFile(required: RequiredDataset, path: string): Promise<ScenarioData> {
   const bytes = tryReadFile(path);
   if (typeof bytes === "string") throw new InputError(bytes);
-  if (wanted.embedder === undefined) return readVectorData(wanted, path, bytes);
-  const read = await readImportFile(path, bytes, choicesIn(wanted));
-  if (!read.ok) throw new InputError(read.problem.message);
-  const table = "textFile" in read ? await embedOnce(wanted, read.textFile, wanted.embedder) : read.table;
+  if (required.embedder === undefined) return readVectorData(required, path, bytes);
+  const readResult = await readImportFile(path, bytes, choicesIn(required));
+  if (!readResult.ok) throw new InputError(readResult.problem.message);
+  const table =
+    "textFile" in readResult ? await embedOnce(required, readResult.textFile, required.embedder) : readResult.table;
   return { table, warnings: [] };
 }
 
 /** `folder` holds the scenario. Throws an {@link InputError}, and never uses another embedder than the named one. */
-export async function loadScenarioData(wanted: RequiredDataset, folder: string): Promise<ScenarioData> {
-  const path = resolve(folder, wanted.file);
-  const found = findSavedCopy(wanted, [resolve(folder), dirname(path)]) ?? (await readNamedFile(wanted, path));
-  checkMatch(wanted, found.table.data);
-  printNotes(wanted.file, [describeParsingChange(wanted, found.table.data)]);
-  return found;
+export async function loadScenarioData(required: RequiredDataset, folder: string): Promise<ScenarioData> {
+  const path = resolve(folder, required.file);
+  const data = findSavedCopy(required, [resolve(folder), dirname(path)]) ?? (await readNamedFile(required, path));
+  checkMatch(required, data.table.data);
+  printNotes(required.file, [describeParsingChange(required, data.table.data)]);
+  return data;
 }

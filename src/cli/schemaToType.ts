@@ -17,11 +17,11 @@ function formatDocComment({ description, deprecated }: Schema): string {
 
 function formatObjectType({ properties, required, additionalProperties }: Schema): string {
   if (!isSchema(properties)) return `{ readonly [key: string]: ${schemaToType(additionalProperties)} }`;
-  const needed: readonly unknown[] = Array.isArray(required) ? required : [];
+  const requiredKeys: readonly unknown[] = Array.isArray(required) ? required : [];
   const members = Object.entries(properties).map(([key, value]) => {
     const comment = isSchema(value) ? formatDocComment(value) : "";
-    const [mark, missing] = needed.includes(key) ? ["", ""] : ["?", " | undefined"];
-    return `  ${comment}readonly ${key}${mark}: ${schemaToType(value).replaceAll("\n", "\n  ")}${missing};`;
+    const [optionalMark, missing] = requiredKeys.includes(key) ? ["", ""] : ["?", " | undefined"];
+    return `  ${comment}readonly ${key}${optionalMark}: ${schemaToType(value).replaceAll("\n", "\n  ")}${missing};`;
   });
   return `{\n${members.join("\n")}\n}`;
 }
@@ -39,7 +39,7 @@ export function schemaToType(schema: unknown): string {
   if (only !== undefined) return JSON.stringify(only);
   if (Array.isArray(choices)) return choices.map((choice) => JSON.stringify(choice)).join(" | ");
   if (Array.isArray(oneOf)) return schemasIn(oneOf).map(schemaToType).join(" | ");
-  if (Array.isArray(type)) return type.map((one) => schemaToType({ ...schema, type: one })).join(" | ");
+  if (Array.isArray(type)) return type.map((memberType) => schemaToType({ ...schema, type: memberType })).join(" | ");
   if (type === "object") return formatObjectType(schema);
   if (type === "array") return formatArrayType(schema);
   if (type === "integer") return "number";

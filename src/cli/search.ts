@@ -16,19 +16,19 @@ const EMBEDDER_LINES: Readonly<Record<EmbedderName, string>> = {
 function formatResults(
   answers: readonly NearestRows[],
   { items, queries, embedder }: SearchInputs,
-  json: boolean,
+  isJson: boolean,
 ): string {
   const textById = new Map(items.ids.map((id, row) => [id, items.texts[row] ?? ""]));
-  const rows = answers.map((found, row) => ({
-    ...found,
-    texts: found.ids.map((id) => textById.get(id)),
+  const rows = answers.map((nearest, row) => ({
+    ...nearest,
+    texts: nearest.ids.map((id) => textById.get(id)),
     query: queries.data.embedder === undefined ? undefined : queries.texts[row],
     embedder,
   }));
-  if (json) return JSON.stringify(embedder === undefined ? answers : rows);
+  if (isJson) return JSON.stringify(embedder === undefined ? answers : rows);
   const lines = rows.flatMap(({ ids, scores, texts, query }, row) => [
     query === undefined ? `Row ${row + 1} of the queries:` : `Query ${row + 1}: ${JSON.stringify(query)}`,
-    ...ids.map((id, at) => `  ${(scores[at] ?? 0).toFixed(6)}  ${id}  ${JSON.stringify(texts[at])}`),
+    ...ids.map((id, index) => `  ${(scores[index] ?? 0).toFixed(6)}  ${id}  ${JSON.stringify(texts[index])}`),
   ]);
   return (embedder === undefined ? lines : [EMBEDDER_LINES[embedder], ...lines]).join("\n");
 }

@@ -11,20 +11,21 @@ import { InputError } from "./exit.ts";
 export async function findQueryEmbedder(
   path: string,
   { data, texts, vectors }: LoadedTable,
-  chosen: EmbedderName | undefined,
+  chosenEmbedder: EmbedderName | undefined,
 ): Promise<TextEmbedder> {
-  const named = chosen ?? data.queryEmbedder;
+  const embedderName = chosenEmbedder ?? data.queryEmbedder;
   const samples = pickRecognitionSamples(texts, vectors);
-  if (named === undefined && (await recognizeVectors(lexicalEmbedder, samples)).isRecognized) return lexicalEmbedder;
-  const { label, dimension } = EMBEDDERS[named ?? "minilm"];
+  if (embedderName === undefined && (await recognizeVectors(lexicalEmbedder, samples)).isRecognized)
+    return lexicalEmbedder;
+  const { label, dimension } = EMBEDDERS[embedderName ?? "minilm"];
   const embedAgain = samples.length === 0 ? "" : ", or embed the file's texts again with --embedder minilm|lexical";
-  const refuse = (why: string): InputError =>
-    new InputError(`${path}: ${why} give query vectors from the file's own model with --query-file${embedAgain}.`);
+  const refuse = (reason: string): InputError =>
+    new InputError(`${path}: ${reason} give query vectors from the file's own model with --query-file${embedAgain}.`);
   if (data.dimension !== dimension)
     throw refuse(
       `The vectors have ${data.dimension} numbers, so they are not from ${label}, which gives ${dimension}. To search,`,
     );
-  if (named !== undefined) return loadEmbedder(named);
+  if (embedderName !== undefined) return loadEmbedder(embedderName);
   const nameIt = `If you know that ${label} made them, add --query-embedder minilm. Otherwise`;
   if (samples.length === 0) throw refuse(`The file has no texts with which to check its vectors' model. ${nameIt}`);
   const embedder = await loadEmbedder("minilm");

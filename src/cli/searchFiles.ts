@@ -26,10 +26,11 @@ export function openSearchFile(path: string): SearchFile {
   return {
     path,
     async read(options) {
-      const read = await readImportFile(path, bytes, options);
-      const { queryEmbedder, ...others } = options;
-      if (read.ok || queryEmbedder === undefined) return read;
-      if (!("textFile" in (await readImportFile(path, bytes, { ...others, textColumn: undefined })))) return read;
+      const readResult = await readImportFile(path, bytes, options);
+      const { queryEmbedder, ...readOptions } = options;
+      if (readResult.ok || queryEmbedder === undefined) return readResult;
+      if (!("textFile" in (await readImportFile(path, bytes, { ...readOptions, textColumn: undefined }))))
+        return readResult;
       const message = `The file has texts but no vectors. To embed them, use --embedder ${queryEmbedder} instead of --query-embedder.`;
       return { ok: false, problem: { message } };
     },
@@ -37,10 +38,10 @@ export function openSearchFile(path: string): SearchFile {
     // Each query needs an answer, so the options that omit rows do not apply.
     async readQueryVectors({ idColumn, vectorColumns, separator, encoding }, dimension) {
       const options = { idColumn, vectorColumns, separator, encoding, dimension, queries: true };
-      const read = await readDataFile(path, bytes, options);
+      const readResult = await readDataFile(path, bytes, options);
       // A file that was saved with vectors ignores all options.
-      if (!read.ok || dimension === undefined || read.table.data.dimension === dimension) return read;
-      const message = `The queries have ${read.table.data.dimension} numbers; the data has ${dimension} in every row.`;
+      if (!readResult.ok || dimension === undefined || readResult.table.data.dimension === dimension) return readResult;
+      const message = `The queries have ${readResult.table.data.dimension} numbers; the data has ${dimension} in every row.`;
       return { ok: false, problem: { message } };
     },
   };
@@ -72,9 +73,9 @@ function describeProblem(problem: ReadProblem): string {
 }
 
 /** Prints how the file was read, or throws its problem. */
-export function acceptVectors({ path }: SearchFile, read: DataFileResult): LoadedTable {
-  if (!read.ok) throw new InputError(`${path}: ${describeProblem(read.problem)}`);
-  const { table, taken, notes = [], doubt } = read;
+export function acceptVectors({ path }: SearchFile, readResult: DataFileResult): LoadedTable {
+  if (!readResult.ok) throw new InputError(`${path}: ${describeProblem(readResult.problem)}`);
+  const { table, taken, notes = [], doubt } = readResult;
   printNotes(path, [taken, ...notes]);
   if (doubt !== undefined) {
     const { message, textColumn } = doubt;
@@ -85,8 +86,8 @@ export function acceptVectors({ path }: SearchFile, read: DataFileResult): Loade
   return table;
 }
 
-export function acceptFile(file: SearchFile, read: ImportResult): LoadedTable | TextFile {
-  if (!("textFile" in read)) return acceptVectors(file, read);
-  printNotes(file.path, [read.textFile.taken, ...read.textFile.notes]);
-  return read.textFile;
+export function acceptFile(file: SearchFile, readResult: ImportResult): LoadedTable | TextFile {
+  if (!("textFile" in readResult)) return acceptVectors(file, readResult);
+  printNotes(file.path, [readResult.textFile.taken, ...readResult.textFile.notes]);
+  return readResult.textFile;
 }

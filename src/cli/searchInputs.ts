@@ -28,15 +28,15 @@ function toQueryTexts(name: string, texts: readonly string[]): QueryTexts {
 }
 
 async function readItems(file: SearchFile, choices: FileChoices): Promise<LoadedTable | TextFile> {
-  const read = await file.read(choices);
-  if (!read.ok && choices.embedder !== undefined) {
+  const readResult = await file.read(choices);
+  if (!readResult.ok && choices.embedder !== undefined) {
     const vectors = await file.readVectors({ ...choices, embedder: undefined });
     if (vectors.ok && !vectors.table.texts.some(hasWords))
       throw new InputError(
-        `${file.path}: ${read.problem.message} To name the model that made the file's vectors, use --query-embedder instead of --embedder.`,
+        `${file.path}: ${readResult.problem.message} To name the model that made the file's vectors, use --query-embedder instead of --embedder.`,
       );
   }
-  return acceptFile(file, read);
+  return acceptFile(file, readResult);
 }
 
 async function prepareTextSearch(file: SearchFile, texts: QueryTexts, choices: FileChoices): Promise<SearchInputs> {
@@ -58,11 +58,11 @@ async function readQueryTexts(
   prefersTexts: boolean,
 ): Promise<QueryTexts | undefined> {
   const options = { separator, encoding, queries: true };
-  let read = await file.read({ ...options, textColumn });
+  let readResult = await file.read({ ...options, textColumn });
   // The items' text column must not rule out a query file that has only vectors.
-  if (!read.ok && textColumn !== undefined) read = await file.read(options);
-  if ("table" in read && !(prefersTexts && read.table.texts.every(hasWords))) return undefined;
-  return toQueryTexts(file.path, acceptFile(file, read).texts);
+  if (!readResult.ok && textColumn !== undefined) readResult = await file.read(options);
+  if ("table" in readResult && !(prefersTexts && readResult.table.texts.every(hasWords))) return undefined;
+  return toQueryTexts(file.path, acceptFile(file, readResult).texts);
 }
 
 async function embedForQueryVectors(
@@ -86,7 +86,7 @@ async function prepareByContent(file: SearchFile, queryFile: SearchFile, choices
   const items = await file.readVectors(choices);
   const queries = await queryFile.readQueryVectors(choices, items.ok ? items.table.data.dimension : undefined);
   if (!items.ok || !queries.ok) {
-    const mayHaveTexts = [items, queries].some((read) => !read.ok && read.problem.hasTexts);
+    const mayHaveTexts = [items, queries].some((readResult) => !readResult.ok && readResult.problem.hasTexts);
     const texts = mayHaveTexts ? await readQueryTexts(queryFile, choices, false) : undefined;
     if (texts !== undefined) return prepareTextSearch(file, texts, choices);
   }

@@ -69,24 +69,24 @@ ${formatInvocation("search")} --file items.csv --query-file queries.npy --k 3`,
 See docs/reference/cli.md for the output, and docs/guides/own-texts.md and docs/guides/own-embeddings.md for the file formats.`,
 });
 
-function parseSeparator(given: string | undefined): string | undefined {
-  if (given === "tab") return "\t";
-  if (given === "space") return " ";
-  if (given === undefined || [...given].length === 1) return given;
-  throw invalidFlagError("separator", 'must be one character, "tab" or "space"', given);
+function parseSeparator(text: string | undefined): string | undefined {
+  if (text === "tab") return "\t";
+  if (text === "space") return " ";
+  if (text === undefined || [...text].length === 1) return text;
+  throw invalidFlagError("separator", 'must be one character, "tab" or "space"', text);
 }
 
 /** The rows to read, in a text such as "first:12000" or "every:5". */
-function parseSample(given: string | undefined): RowSample | undefined {
-  if (given === undefined) return undefined;
-  const [, which, digits] = /^(first|every):([1-9]\d{0,8})$/.exec(given) ?? [];
-  if (digits === undefined) throw invalidFlagError("sample", "must be first:N or every:N, as in first:12000", given);
-  return which === "first" ? { first: Number(digits) } : { every: Number(digits) };
+function parseSample(text: string | undefined): RowSample | undefined {
+  if (text === undefined) return undefined;
+  const [, sampleKind, digits] = /^(first|every):([1-9]\d{0,8})$/.exec(text) ?? [];
+  if (digits === undefined) throw invalidFlagError("sample", "must be first:N or every:N, as in first:12000", text);
+  return sampleKind === "first" ? { first: Number(digits) } : { every: Number(digits) };
 }
 
-function parseEmbedder(flag: string, given: string | undefined): EmbedderName | undefined {
-  if (given === undefined || given === "minilm" || given === "lexical") return given;
-  throw invalidFlagError(flag, "must be minilm (searches by meaning) or lexical (matches words)", given);
+function parseEmbedder(flag: string, text: string | undefined): EmbedderName | undefined {
+  if (text === undefined || text === "minilm" || text === "lexical") return text;
+  throw invalidFlagError(flag, "must be minilm (searches by meaning) or lexical (matches words)", text);
 }
 
 function parseQueries(text: string | undefined, file: string | undefined): SearchOptions["queries"] {

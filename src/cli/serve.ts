@@ -15,9 +15,9 @@ const URL_OPENERS: Readonly<Record<string, readonly [string, ...string[]]>> = {
 };
 
 /** Opens `address` in the browser. If that is impossible, `failed` is called with the reason. */
-function openBrowser(address: string, failed: (why: string) => void): void {
-  const [program, ...first] = URL_OPENERS[process.platform] ?? ["xdg-open"];
-  const child = spawn(program, [...first, address], {
+function openBrowser(address: string, failed: (cause: string) => void): void {
+  const [program, ...openerArgs] = URL_OPENERS[process.platform] ?? ["xdg-open"];
+  const child = spawn(program, [...openerArgs, address], {
     stdio: "ignore",
     detached: true,
     windowsVerbatimArguments: true,
@@ -112,7 +112,9 @@ export async function serve(args: readonly string[], folder: string): Promise<nu
     console.log(`For the lecturer (keep this URL private): ${forLecturer}`);
   }
   if (!options["no-open"]) {
-    openBrowser(forLecturer, (why) => console.error(`Could not open a browser (${why}). Open the URL above yourself.`));
+    openBrowser(forLecturer, (cause) =>
+      console.error(`Could not open a browser (${cause}). Open the URL above yourself.`),
+    );
   }
   return 0;
 }

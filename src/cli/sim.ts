@@ -19,7 +19,7 @@ const FLUSH_THRESHOLD_CHARS = 1 << 16;
 /** A file that is written line by line. Lines may wait in memory until it is closed. */
 class BufferedLineWriter {
   readonly #file: number;
-  #waiting: string[] = [];
+  #pendingLines: string[] = [];
   #size = 0;
 
   /** Creates or replaces the file at `path`. */
@@ -28,7 +28,7 @@ class BufferedLineWriter {
   }
 
   readonly write = (line: string): void => {
-    this.#waiting.push(line);
+    this.#pendingLines.push(line);
     this.#size += line.length;
     if (this.#size >= FLUSH_THRESHOLD_CHARS) this.#flush();
   };
@@ -39,8 +39,8 @@ class BufferedLineWriter {
   }
 
   #flush(): void {
-    if (this.#waiting.length > 0) writeSync(this.#file, `${this.#waiting.join("\n")}\n`);
-    this.#waiting = [];
+    if (this.#pendingLines.length > 0) writeSync(this.#file, `${this.#pendingLines.join("\n")}\n`);
+    this.#pendingLines = [];
     this.#size = 0;
   }
 }
@@ -50,31 +50,31 @@ function openFiles({ trace, history }: SimOptions): {
   readonly observers: Observer[];
 } {
   const files: BufferedLineWriter[] = [];
-  const open = (path: string) => {
+  const openFile = (path: string) => {
     const file = new BufferedLineWriter(path);
     files.push(file);
     return file.write;
   };
   const observers: Observer[] = [];
-  if (trace !== undefined) observers.push(createTraceObserver(open(trace)));
-  if (history !== undefined) observers.push(new HistoryRecorder(open(history)).observer);
+  if (trace !== undefined) observers.push(createTraceObserver(openFile(trace)));
+  if (history !== undefined) observers.push(new HistoryRecorder(openFile(history)).observer);
   return { files, observers };
 }
 
 /** Prints the texts, questions and answers of a lesson, and tests it with other seeds. */
-async function printLessonValidation({ scenario, until }: SimOptions, own: Scenario): Promise<number> {
-  if (own.scenes.length === 0)
+async function printLessonValidation({ scenario, until }: SimOptions, mainScenario: Scenario): Promise<number> {
+  if (mainScenario.scenes.length === 0)
     return reportProblem(
       `${scenario}: --scenes needs a lesson, but this scenario has no scenes. Run it without --scenes.`,
     );
-  const others: Scenario[] = [];
+  const otherSeeds: Scenario[] = [];
   for (const seed of LESSON_VALIDATION_SEEDS) {
-    const found = await findScenario(scenario, { seed, until });
-    if (!found.ok) return reportProblem(found.problem);
-    others.push(found.value);
+    const scenarioResult = await findScenario(scenario, { seed, until });
+    if (!scenarioResult.ok) return reportProblem(scenarioResult.problem);
+    otherSeeds.push(scenarioResult.value);
   }
-  warn(own.warnings);
-  const { lines, faults } = validateLesson(own, others);
+  warn(mainScenario.warnings);
+  const { lines, faults } = validateLesson(mainScenario, otherSeeds);
   process.stdout.write(`${lines.join("\n")}\n`);
   for (const fault of faults) console.error(fault);
   return faults.length === 0 ? 0 : 1;
@@ -91,33 +91,33 @@ function writeReport(path: string, text: string): void {
 
 async function main(args: readonly string[]): Promise<number> {
   const options = readSimOptions(args, process.stdout.isTTY);
-  const found = await findScenario(options.scenario, options);
-  if (!found.ok) return reportProblem(found.problem);
-  if (options.scenes) return await printLessonValidation(options, found.value);
+  const scenarioResult = await findScenario(options.scenario, options);
+  if (!scenarioResult.ok) return reportProblem(scenarioResult.problem);
+  if (options.scenes) return await printLessonValidation(options, scenarioResult.value);
   const { seeds = 1 } = options;
-  const following = LAST_SEED - found.value.config.seed + 1;
-  if (seeds > following)
+  const seedsLeft = LAST_SEED - scenarioResult.value.config.seed + 1;
+  if (seeds > seedsLeft)
     return reportProblem(
-      `--seeds: must be at most ${following}, because the largest seed is ${LAST_SEED}. Start from a lower --seed.`,
+      `--seeds: must be at most ${seedsLeft}, because the largest seed is ${LAST_SEED}. Start from a lower --seed.`,
     );
-  const written = options.trace === undefined ? options.history && "history" : "trace";
-  if (found.value.config.shards !== undefined && options.host === "channel" && written !== undefined) {
-    return reportProblem(`--${written} cannot be used with --host channel in a sharded cluster. Use --host inline.`);
+  const output = options.trace === undefined ? options.history && "history" : "trace";
+  if (scenarioResult.value.config.shards !== undefined && options.host === "channel" && output !== undefined) {
+    return reportProblem(`--${output} cannot be used with --host channel in a sharded cluster. Use --host inline.`);
   }
-  let opened: ReturnType<typeof openFiles>;
+  let outputFiles: ReturnType<typeof openFiles>;
   try {
-    opened = openFiles(options);
+    outputFiles = openFiles(options);
   } catch (error) {
     return reportProblem(`Cannot write the --trace or --history file: ${errorMessage(error)}`);
   }
-  warn(found.value.warnings);
-  const results = await runSeeds(found.value, options, opened.observers);
+  warn(scenarioResult.value.warnings);
+  const results = await runSeeds(scenarioResult.value, options, outputFiles.observers);
   const { reports, warnings, exitCode, reasons } = results;
   warn(warnings);
-  for (const file of opened.files) file.close();
+  for (const file of outputFiles.files) file.close();
   const text =
     options.format === "text"
-      ? formatSimSummary(basename(options.scenario), found.value, results)
+      ? formatSimSummary(basename(options.scenario), scenarioResult.value, results)
       : `${JSON.stringify(options.seeds === undefined ? reports[0] : reports, undefined, 2)}\n`;
   writeReport(options.report, text);
   // The summary already explains the exit code, so the same screen does not need the reasons again.

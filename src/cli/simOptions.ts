@@ -111,11 +111,11 @@ export const LAST_SEED = 0xffff_ffff;
 /** Parses the arguments of `sim`. `isTerminal` describes the standard output. Throws an {@link InputError}. */
 export function readSimOptions(args: readonly string[], isTerminal: boolean = false): SimOptions {
   const { values, positionals } = readArguments(args, SIM_OPTIONS, { allowPositionals: true });
-  const [scenario, surplus] = positionals;
+  const [scenario, extraArgument] = positionals;
   if (scenario === undefined)
     throw new InputError(`Missing scenario: give a JSON file or a built-in name such as two-am${HELP_ADVICE}`);
-  if (surplus !== undefined)
-    throw new InputError(`Unexpected argument ${JSON.stringify(surplus)}: sim runs one scenario at a time.`);
+  if (extraArgument !== undefined)
+    throw new InputError(`Unexpected argument ${JSON.stringify(extraArgument)}: sim runs one scenario at a time.`);
   const seed = parseDigitsFlag(values, "seed", 0, LAST_SEED);
   const seeds = parseDigitsFlag(values, "seeds", 1, MAX_SEED_COUNT);
   const ofOne = seeds === undefined ? undefined : SINGLE_RUN_OPTIONS.find((name) => values[name] !== undefined);
@@ -124,9 +124,9 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
   const until = parseDurationFlag(values, "until");
   const host = parseChoiceFlag(values, "host", HOSTS) ?? "inline";
   const { trace, history, report = "-", scenes = false } = values;
-  const unused = scenes ? REPORT_ONLY_OPTIONS.find((name) => values[name] !== undefined) : undefined;
-  if (unused !== undefined)
-    throw new InputError(`--${unused} cannot be used with --scenes, which tests a lesson and writes no report.`);
+  const unusedOption = scenes ? REPORT_ONLY_OPTIONS.find((name) => values[name] !== undefined) : undefined;
+  if (unusedOption !== undefined)
+    throw new InputError(`--${unusedOption} cannot be used with --scenes, which tests a lesson and writes no report.`);
   const format =
     parseChoiceFlag(values, "format", FORMATS) ?? (isTerminal && values.report === undefined ? "text" : "json");
   return { scenario, seed, seeds, until, host, trace, history, report, format, scenes };

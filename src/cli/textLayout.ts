@@ -21,13 +21,13 @@ export function padToWidth(text: string, width: number): string {
 
 /** Breaks `text` at spaces into lines of at most `width` columns. A longer word gets a line to itself. */
 export function wrapAtSpaces(text: string, width: number = TEXT_COLUMNS): readonly string[] {
-  const [first = "", ...words] = text.split(" ");
+  const [firstWord = "", ...laterWords] = text.split(" ");
   const lines: string[] = [];
-  let line = first;
-  for (const word of words) {
-    const fits = line === "" || measureWidth(`${line} ${word}`) <= width;
-    if (!fits) lines.push(line);
-    line = fits ? `${line} ${word}` : word;
+  let line = firstWord;
+  for (const word of laterWords) {
+    const doesFit = line === "" || measureWidth(`${line} ${word}`) <= width;
+    if (!doesFit) lines.push(line);
+    line = doesFit ? `${line} ${word}` : word;
   }
   return [...lines, line];
 }

@@ -33,12 +33,12 @@ export function createTraceObserver(sink: LineSink): Observer {
       createClusterTracer((at, kind, fields) => write(at, kind, { shard: shardName(shard), ...fields })),
     merged: (answer) => write(answer.endedAt, "merged", answerFields(answer)),
     moved: ({ at, what, shard, copy, from, to }) => {
-      const way = { from: machineName(from), to: machineName(to) };
-      write(at, "moved", { shard: shardName(shard), replica: nameOf(copy), ...way, what });
+      const route = { from: machineName(from), to: machineName(to) };
+      write(at, "moved", { shard: shardName(shard), replica: nameOf(copy), ...route, what });
     },
     rebuilt: ({ at, what, shard, copy, lost, from, to, bytes }) => {
-      const way = { lost: nameOf(lost), from: machineName(from), to: machineName(to) };
-      write(at, "rebuilt", { shard: shardName(shard), replica: nameOf(copy), ...way, what, bytes });
+      const route = { lost: nameOf(lost), from: machineName(from), to: machineName(to) };
+      write(at, "rebuilt", { shard: shardName(shard), replica: nameOf(copy), ...route, what, bytes });
     },
   };
 }
@@ -50,8 +50,8 @@ function answerFields({ client, askedAt, outcome, neighbours, missing, recall, p
     outcome,
     recall,
     neighbours: neighbours.map(({ id, score, shard, fault }) => ({ id, score, shard: shardName(shard), fault })),
-    missing: missing?.map((lacked) => ({ ...lacked, shard: shardName(lacked.shard) })),
-    silent: parts.flatMap(({ shard, outcome: own }) => (own === "silent" ? [shardName(shard)] : [])),
+    missing: missing?.map((neighbour) => ({ ...neighbour, shard: shardName(neighbour.shard) })),
+    silent: parts.flatMap(({ shard, outcome: partOutcome }) => (partOutcome === "silent" ? [shardName(shard)] : [])),
   };
 }
 
@@ -65,16 +65,22 @@ function retryFields({ input, effects }: ClientRecord): object {
 }
 
 function createClusterTracer(line: (at: Micros, kind: string, fields: object) => void): Observer {
-  const write = (at: Micros, kind: string, who: Address | undefined, fields: object) =>
-    line(at, kind, who === undefined ? fields : { replica: nameOf(who), ...fields });
-  const processed = (at: Micros, who: Address, flight: InFlightMessage | undefined, otherwise: string, fields = {}) => {
-    if (flight === undefined) write(at, otherwise, who, fields);
-    else write(at, "deliver", who, flightFields(flight));
+  const write = (at: Micros, kind: string, actor: Address | undefined, fields: object) =>
+    line(at, kind, actor === undefined ? fields : { replica: nameOf(actor), ...fields });
+  const traceInput = (
+    at: Micros,
+    actor: Address,
+    flight: InFlightMessage | undefined,
+    fallback: string,
+    fields = {},
+  ) => {
+    if (flight === undefined) write(at, fallback, actor, fields);
+    else write(at, "deliver", actor, flightFields(flight));
   };
   return {
     replica: (id, { at, timer }, flight) =>
-      processed(at, id, flight, timer === undefined ? "operator" : `${timer}Timer`),
-    client: (id, record, flight) => processed(record.at, id, flight, record.input.kind, retryFields(record)),
+      traceInput(at, id, flight, timer === undefined ? "operator" : `${timer}Timer`),
+    client: (id, record, flight) => traceInput(record.at, id, flight, record.input.kind, retryFields(record)),
     controllerReceived: (flight) => write(flight.deliverAt, "deliver", flight.to, flightFields(flight)),
     sent: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
     lost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),

@@ -35,13 +35,13 @@ export type JobReply<Result> =
   | { readonly ok: false; readonly message: string; readonly stack: string | undefined };
 
 /** Splits the trials in [from, to) into batches of at most `size`. A batch never spans two cases. */
-export function splitIntoBatches(order: ExperimentSpec, from: number, to: number, size: number): readonly TrialBatch[] {
+export function splitIntoBatches(spec: ExperimentSpec, from: number, to: number, size: number): readonly TrialBatch[] {
   const batches: TrialBatch[] = [];
-  for (let at = from; at < to; at += batches.at(-1)?.count ?? 1) {
-    const position = Math.floor(at / order.trials);
-    const done = at - position * order.trials;
-    const count = Math.min(size, order.trials - done, to - at);
-    batches.push({ order, position, firstSeed: order.seed + done, count });
+  for (let trialIndex = from; trialIndex < to; trialIndex += batches.at(-1)?.count ?? 1) {
+    const position = Math.floor(trialIndex / spec.trials);
+    const doneInCase = trialIndex - position * spec.trials;
+    const count = Math.min(size, spec.trials - doneInCase, to - trialIndex);
+    batches.push({ order: spec, position, firstSeed: spec.seed + doneInCase, count });
   }
   return batches;
 }

@@ -10,13 +10,13 @@ import { getExperiment } from "./experiments/registry.ts";
 import type { Job, JobReply, JobResults, TrialBatch } from "./trialMessages.ts";
 
 /** All batches belong to one experiment, so its files are read only once. */
-let opened: PreparedExperiment | undefined;
+let prepared: PreparedExperiment | undefined;
 
 async function runBatch({ order, position, firstSeed, count }: TrialBatch): Promise<readonly Trial[]> {
-  opened ??= await getExperiment(order.experiment).open(order.flags, order.subject);
-  const one = opened.cases[position];
-  if (one === undefined) throw new Error(`${order.experiment} has no case ${position}`);
-  return Array.from({ length: count }, (_, at) => one.trial(firstSeed + at));
+  prepared ??= await getExperiment(order.experiment).open(order.flags, order.subject);
+  const experimentCase = prepared.cases[position];
+  if (experimentCase === undefined) throw new Error(`${order.experiment} has no case ${position}`);
+  return Array.from({ length: count }, (_, index) => experimentCase.trial(firstSeed + index));
 }
 
 async function runJob(job: Job): Promise<JobReply<JobResults[Job["kind"]]>> {

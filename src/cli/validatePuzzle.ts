@@ -18,10 +18,13 @@ function describeReading(requirement: Requirement, reading: number | undefined):
   return `${subject} is ${reading}, but must be ${reading < (least ?? reading) ? `at least ${least}` : `at most ${most}`}`;
 }
 
-function describeOutcome({ goal, moves: allowed }: PuzzleRules, { readings, moves, foul, isSolved }: PuzzleOutcome) {
-  const numbers = goal.map((requirement, place) => describeReading(requirement, readings.at(-1)?.values[place]));
-  const used = `${moves} of ${allowed} ${allowed === 1 ? "move" : "moves"}`;
-  const sentence = `The goal is ${isSolved ? "" : "not "}reached with ${used}: ${numbers.join("; ")}.`;
+function describeOutcome(
+  { goal, moves: allowedMoves }: PuzzleRules,
+  { readings, moves, foul, isSolved }: PuzzleOutcome,
+) {
+  const numbers = goal.map((requirement, index) => describeReading(requirement, readings.at(-1)?.values[index]));
+  const movesText = `${moves} of ${allowedMoves} ${allowedMoves === 1 ? "move" : "moves"}`;
+  const sentence = `The goal is ${isSolved ? "" : "not "}reached with ${movesText}: ${numbers.join("; ")}.`;
   return [sentence, readings.at(-1)?.unchecked, foul].filter(Boolean).join(" ");
 }
 
@@ -30,12 +33,15 @@ export function validatePuzzleSolution({ config, commands, puzzle }: Scenario): 
   if (puzzle === undefined) return [];
   const inputs = { modelVersion: MODEL_VERSION, config, commands };
   const dataset = datasetByName(config.workload.dataset);
-  const outcomeOf = (played: RunInputs) => evaluatePuzzle(played, dataset, puzzle, 1);
+  const outcomeOf = (playedInputs: RunInputs) => evaluatePuzzle(playedInputs, dataset, puzzle, 1);
   const outcome = outcomeOf(withSolution(inputs, puzzle));
-  const said: ReportEvaluation = { exitCode: outcome.isSolved ? 0 : 3, reasons: [describeOutcome(puzzle, outcome)] };
-  if (!outcomeOf(withoutSolution(inputs, puzzle)).isSolved) return [said];
+  const evaluation: ReportEvaluation = {
+    exitCode: outcome.isSolved ? 0 : 3,
+    reasons: [describeOutcome(puzzle, outcome)],
+  };
+  if (!outcomeOf(withoutSolution(inputs, puzzle)).isSolved) return [evaluation];
   return [
-    said,
+    evaluation,
     {
       exitCode: 3,
       reasons: ["The goal is reached without any move. Make the goal stricter so that the puzzle needs solving."],

@@ -48,23 +48,23 @@ interface Sentence {
 }
 
 function findBlamed(
-  of: BlamedOption["of"],
+  subject: BlamedOption["of"],
   { options = [] }: Reason,
   preset: Preset | undefined,
 ): readonly BlamedOption[] {
   const rows = listRows(...(preset?.database.settings.groups ?? []));
-  const named = options.map((path) => ({
-    of,
+  const namedOptions = options.map((path) => ({
+    of: subject,
     path,
     names: preset
       ? rows.filter((row) => row.options.includes(path)).map(({ name }) => name)
       : [shortenOptionPath(path)],
   }));
-  return [named.find(({ names }) => names.length > 0) ?? named[0] ?? []].flat();
+  return [namedOptions.find(({ names }) => names.length > 0) ?? namedOptions[0] ?? []].flat();
 }
 
-export function stateReason(of: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
-  const blamed = findBlamed(of, reason, preset);
+export function stateReason(subject: BlamedOption["of"], reason: Reason, preset: Preset | undefined): Sentence {
+  const blamed = findBlamed(subject, reason, preset);
   // A name such as "client" or "replicas" would only repeat a word of the clause.
   const names = formatList(
     blamed.flatMap((option) => option.names).filter((name) => !reason.clause.split(/\W/).includes(name)),
@@ -84,19 +84,19 @@ function measurePhases(phases: readonly OutagePhase[]): number {
 function groupMainPhases({ outage }: FailureTrial): ReturnType<typeof groupBy<OutagePhase>> {
   const phases = outage?.phases ?? [];
   const groups = groupBy(phases, ({ kind }) => kind);
-  const least = Math.min(NOTABLE_SHARE * measurePhases(phases), Math.max(...groups.map(measurePhases)));
-  return groups.filter((same) => measurePhases(same) >= least);
+  const minLength = Math.min(NOTABLE_SHARE * measurePhases(phases), Math.max(...groups.map(measurePhases)));
+  return groups.filter((group) => measurePhases(group) >= minLength);
 }
 
 function explainOutage(trial: FailureTrial, context: CauseContext, preset: Preset | undefined): readonly Sentence[] {
   const state = (kind: PhaseKind): Sentence => stateReason("outage", PHASE_WORDING[kind](context), preset);
-  const main = groupMainPhases(trial).map(([{ kind, alongside }]) => [kind, ...alongside]);
-  if (main.length === 0) return [];
+  const mainKinds = groupMainPhases(trial).map(([{ kind, alongside }]) => [kind, ...alongside]);
+  if (mainKinds.length === 0) return [];
   // A longer wait can cover the restart, but removing that wait would not remove the outage.
-  if (restartsOnlyCopy(trial.failure, context) && !main.flat().includes("replicaRestart"))
-    main.unshift(["replicaRestart"]);
+  if (restartsOnlyCopy(trial.failure, context) && !mainKinds.flat().includes("replicaRestart"))
+    mainKinds.unshift(["replicaRestart"]);
   const { text, blamed } = join(
-    main.map((kinds) => join(kinds.map(state), ", and ")),
+    mainKinds.map((kinds) => join(kinds.map(state), ", and ")),
     "; then ",
   );
   const { closesConnections, victim } = FAILURES[trial.failure];
@@ -112,11 +112,11 @@ function explainLoss(trial: FailureTrial, context: CauseContext, preset: Preset 
     .toSorted((a, b) => a.from - b.from)
     .map(({ kind, writes }) => LOSS_WORDING[kind].clause(plural(writes, "write")));
   const reasons = losses.flatMap(({ kind }) => LOSS_WORDING[kind].because?.(context) ?? []);
-  const stated = groupBy(reasons, ({ clause }) => clause).map(([reason]) => stateReason("loss", reason, preset));
-  const { text, blamed } = join(stated, " and ");
-  const late = figures.lostInTime === 0 ? "all" : formatCount(figures.lostAfterTimeout);
+  const sentences = groupBy(reasons, ({ clause }) => clause).map(([reason]) => stateReason("loss", reason, preset));
+  const { text, blamed } = join(sentences, " and ");
+  const lateCount = figures.lostInTime === 0 ? "all" : formatCount(figures.lostAfterTimeout);
   const timing =
-    figures.lostAfterTimeout === 0 ? "" : `; ${late} of these acknowledgements came after the client’s timeout`;
+    figures.lostAfterTimeout === 0 ? "" : `; ${lateCount} of these acknowledgements came after the client’s timeout`;
   return [{ text: `${events.join(", and ")}${text === "" ? "" : `, because ${text}`}${timing}`, blamed }];
 }
 
@@ -127,12 +127,14 @@ function explainLostItems({ initialItems: { lost, total } }: FailureTrial): read
 
 /** A pause between two of the client's writes splits a phase, although the same obstacle remains. */
 function joinPhases(phases: readonly LabelledPhase[]): readonly LabelledPhase[] {
-  const joined: LabelledPhase[] = [];
+  const joinedPhases: LabelledPhase[] = [];
   for (const phase of phases) {
-    const last = joined.at(-1)?.kind === phase.kind ? joined.pop() : undefined;
-    joined.push(last ? { ...last, to: phase.to, seconds: Number((last.seconds + phase.seconds).toFixed(6)) } : phase);
+    const previous = joinedPhases.at(-1)?.kind === phase.kind ? joinedPhases.pop() : undefined;
+    joinedPhases.push(
+      previous ? { ...previous, to: phase.to, seconds: Number((previous.seconds + phase.seconds).toFixed(6)) } : phase,
+    );
   }
-  return joined;
+  return joinedPhases;
 }
 
 function createContext(failure: FailureId, { setup, tested }: DrillColumn): CauseContext {
@@ -168,13 +170,13 @@ export function explainTrial(trial: FailureTrial, column: DrillColumn): TrialExp
       label: PHASE_WORDING[phase.kind](context).label,
     })),
   );
-  const last = phases.at(-1);
+  const previous = phases.at(-1);
   return {
     cause: sentences.map(({ text }) => `${capitalize(text)}.`).join(" ") || undefined,
     blamed: sentences.flatMap(({ blamed }) => blamed),
     phases:
-      trial.recovery === "never" && last
-        ? phases.with(-1, { ...last, label: `${last.label}, until the run ended` })
+      trial.recovery === "never" && previous
+        ? phases.with(-1, { ...previous, label: `${previous.label}, until the run ended` })
         : phases,
     losses: trial.losses.map((loss) => ({ ...loss, label: LOSS_WORDING[loss.kind].label })),
   };
@@ -192,8 +194,8 @@ export function formatPhase({ seconds, label }: LabelledPhase): string {
 
 /** The worst run, and the slowest run if the cell shows its outage and that outage has another cause. */
 export function listExplainedRuns({ worst, slowest }: CellResult): readonly FailureTrial[] {
-  const explained = groupMainPhases(worst).map(([{ kind }]) => kind);
-  const isNews = groupMainPhases(slowest).some(([{ kind }]) => !explained.includes(kind));
+  const explainedKinds = groupMainPhases(worst).map(([{ kind }]) => kind);
+  const isNews = groupMainPhases(slowest).some(([{ kind }]) => !explainedKinds.includes(kind));
   return isNews || slowest.recovery !== worst.recovery ? [worst, slowest] : [worst];
 }
 

@@ -36,16 +36,16 @@ const PLACEMENT: readonly OptionPath[] = ["cluster.controller.members"];
 /** More replicas do not shorten a quick restart if they wait for an election timeout, or if a controller waits it out. */
 function explainOnlyCopyRestart({ failure, cluster, shards }: CauseContext): Reason {
   const { controller } = cluster;
-  const restarted = `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until`;
+  const restartText = `the only copy of ${shards ? "a shard" : "the data"} restarted, and nothing could take its writes until`;
   const isRolling = failure?.victim === "each";
   if (electsLeader(cluster))
     return {
-      clause: `${restarted} it was back and had elected itself after its election timeout`,
+      clause: `${restartText} it was back and had elected itself after its election timeout`,
       options: [isRolling ? "cluster.replicas" : "cluster.electionTimeout"],
     };
   const failsOverAtOnce = controller === undefined || (controller.detectsDisconnect && controller.lease === undefined);
   return {
-    clause: `${restarted} it was back in service`,
+    clause: `${restartText} it was back in service`,
     options: isRolling || failsOverAtOnce ? ["cluster.replicas"] : [],
   };
 }

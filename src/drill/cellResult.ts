@@ -22,9 +22,9 @@ export function formatRange({ min, max }: Range, format: (value: number) => stri
 }
 
 /** Such as "3–10 failed searches"; nothing if the count is always zero. */
-export function describeCount(range: Range, one: string, many: string): readonly string[] {
+export function describeCount(range: Range, singular: string, pluralForm: string): readonly string[] {
   if (range.max === 0) return [];
-  return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? one : many}`];
+  return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? singular : pluralForm}`];
 }
 
 export function harmsSearches({ searches }: CellResult): boolean {
@@ -81,12 +81,12 @@ const SEARCH_SEVERITY: typeof SEVERITY = [
 ];
 
 function findWorstRecovery(runs: readonly { readonly recovery: Recovery }[]): Recovery {
-  return WORST_RECOVERY_FIRST.find((one) => runs.some(({ recovery }) => recovery === one)) ?? "alone";
+  return WORST_RECOVERY_FIRST.find((candidate) => runs.some(({ recovery }) => recovery === candidate)) ?? "alone";
 }
 
 function pickWorst(trials: readonly FailureTrial[], measures: typeof SEVERITY): FailureTrial {
   const compare = (a: FailureTrial, b: FailureTrial): number =>
-    measures.map((measure) => measure(b) - measure(a)).find((gap) => gap !== 0) ?? 0;
+    measures.map((measure) => measure(b) - measure(a)).find((difference) => difference !== 0) ?? 0;
   return present(trials.toSorted(compare)[0], "a run of the cell");
 }
 
@@ -95,13 +95,13 @@ type RunsBySeed = readonly (readonly FailureTrial[])[];
 /** Of the runs in each of `samples`, the worst figure counts. */
 function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
   const trials = samples.flat();
-  const findRange = (read: (trial: FailureTrial) => number): Range => {
-    const values = samples.map((runs) => Math.max(...runs.map(read)));
+  const findRange = (getValue: (trial: FailureTrial) => number): Range => {
+    const values = samples.map((runs) => Math.max(...runs.map(getValue)));
     return { min: Math.min(...values), max: Math.max(...values) };
   };
   const rangeOf = (figure: keyof TrialFigures): Range => findRange(({ figures }) => figures[figure]);
-  const wrong = trials.filter(({ searches }) => searches.wrongSeconds !== 0);
-  const differing = trials.filter(({ searches }) => searches.agreementSeconds === null);
+  const wrongTrials = trials.filter(({ searches }) => searches.wrongSeconds !== 0);
+  const divergentTrials = trials.filter(({ searches }) => searches.agreementSeconds === null);
   const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
   return {
     seeds,
@@ -117,13 +117,13 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
     searches: {
       outageSeconds: findRange(({ searches }) => toRanges(searches).outageSeconds.max),
       wrongSeconds: findRange(({ searches }) => toRanges(searches).wrongSeconds.max),
-      wrongUntilRepair: (["any", "isolated"] as const).find((who) =>
-        trials.some(({ searches }) => searches.wrongUntilRepair === who),
+      wrongUntilRepair: (["any", "isolated"] as const).find((scope) =>
+        trials.some(({ searches }) => searches.wrongUntilRepair === scope),
       ),
       agreementSeconds: findRange(({ searches }) => toRanges(searches).agreementSeconds.max),
       recovery: findWorstRecovery(trials.map(({ searches }) => searches)),
-      onlyRealDiffer: differing.length > 0 && differing.every(({ searches }) => searches.onlyRealDiffer),
-      onlyIsolated: wrong.length > 0 && wrong.every(({ searches }) => searches.onlyIsolated),
+      onlyRealDiffer: divergentTrials.length > 0 && divergentTrials.every(({ searches }) => searches.onlyRealDiffer),
+      onlyIsolated: wrongTrials.length > 0 && wrongTrials.every(({ searches }) => searches.onlyIsolated),
       missingShare: findRange(({ searches }) => toRanges(searches).missingShare).max,
       worst: pickWorst(trials, SEARCH_SEVERITY),
     },
@@ -144,14 +144,17 @@ function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
  * matter of chance, like the seed, so the ranges cover both cases.
  */
 export function summarizeCell(bySeed: RunsBySeed): CellResult {
-  const [leading, other] = [true, false].map((leads) =>
+  const [leaderTrials, otherTrials] = [true, false].map((isLeader) =>
     bySeed
-      .map((runs) => runs.filter(({ leadsController }) => leadsController === leads))
+      .map((runs) => runs.filter(({ leadsController }) => leadsController === isLeader))
       .filter(({ length }) => length > 0),
   );
-  if (!leading?.length || !other?.length) return summarizeSamples(bySeed, bySeed.length);
+  if (!leaderTrials?.length || !otherTrials?.length) return summarizeSamples(bySeed, bySeed.length);
   return {
-    ...summarizeSamples([...leading, ...other], bySeed.length),
-    byController: { leading: summarizeSamples(leading, bySeed.length), other: summarizeSamples(other, bySeed.length) },
+    ...summarizeSamples([...leaderTrials, ...otherTrials], bySeed.length),
+    byController: {
+      leading: summarizeSamples(leaderTrials, bySeed.length),
+      other: summarizeSamples(otherTrials, bySeed.length),
+    },
   };
 }

@@ -31,8 +31,8 @@ export function scenarioOfSetup(setup: ClusterSetup): ScenarioFile {
 
 /** Validates a setup as a handwritten scenario is validated. The problem names the option. */
 export function checkSetup(setup: object): ScenarioResult<ClusterSetup> {
-  const checked = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...setupOfScenario(setup) });
-  return checked.ok ? { ok: true, value: setupOfScenario(checked.value) } : checked;
+  const checkResult = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...setupOfScenario(setup) });
+  return checkResult.ok ? { ok: true, value: setupOfScenario(checkResult.value) } : checkResult;
 }
 
 /** The setup must be valid. */

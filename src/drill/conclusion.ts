@@ -21,8 +21,8 @@ export interface Conclusion {
   readonly isOnlyReal: boolean;
 }
 
-function describeLoss(lost: Range): string {
-  return `${formatRange(lost, formatCount)} acknowledged ${lost.max === 1 ? "write is" : "writes are"} lost`;
+function describeLoss(lostWrites: Range): string {
+  return `${formatRange(lostWrites, formatCount)} acknowledged ${lostWrites.max === 1 ? "write is" : "writes are"} lost`;
 }
 
 function describeWriteHarm(result: CellResult): string {

@@ -36,8 +36,10 @@ function describeMembers(config: RunConfig, members: readonly ControllerMember[]
   const count = plural(members.length, "member");
   if (config.cluster.controller?.members !== "shared") {
     const sites = members.map((member) => describeSite(config, member)).sort();
-    const counted = [...new Set(sites)].map((site) => `${sites.filter((one) => one === site).length} ${site}`);
-    return `has ${count}: ${formatList(counted)}`;
+    const siteCounts = [...new Set(sites)].map(
+      (site) => `${sites.filter((candidate) => candidate === site).length} ${site}`,
+    );
+    return `has ${count}: ${formatList(siteCounts)}`;
   }
   const extra = members.filter(({ address }) => !isReplica(address)).length;
   if (extra > 0)
@@ -56,11 +58,12 @@ export function describeControllerPlacement(config: RunConfig, preset: Preset | 
   const { controller } = config.cluster;
   if (controller === undefined) return [];
   const members = listControllerMembers(config);
-  const place = members.length === 0 ? describeSeparate(config, controller.region) : describeMembers(config, members);
+  const locationText =
+    members.length === 0 ? describeSeparate(config, controller.region) : describeMembers(config, members);
   const isOutside = members.some(({ address, zone }) => !isReplica(address) && zone === undefined);
   const outage = isOutside ? describeZoneOutage(config) : undefined;
-  const outside = outage === undefined ? "" : ` A member on its own machine is assumed ${outage}.`;
-  return [`${capitalize(nameController(preset))} ${place}.${outside}`];
+  const outageNote = outage === undefined ? "" : ` A member on its own machine is assumed ${outage}.`;
+  return [`${capitalize(nameController(preset))} ${locationText}.${outageNote}`];
 }
 
 function warnAboutMetadata(config: RunConfig): readonly string[] {
@@ -89,16 +92,17 @@ export function warnAboutMajority(config: RunConfig): readonly string[] {
       ? { machines: [], zones: region === undefined ? [] : [region] }
       : listSinglePointsOfFailure(config);
   const isShared = members === "shared";
-  const named =
+  const machineNames =
     isShared && machines.length === 1 ? ["the one machine that votes"] : machines.map((id) => nameMember(config, id));
-  const all = listControllerMembers(config);
-  const isFragile = all.length > 0 && countNeededMembers(groupConfigOf(config.cluster), all.length) === all.length;
+  const allMembers = listControllerMembers(config);
+  const isFragile =
+    allMembers.length > 0 && countNeededMembers(groupConfigOf(config.cluster), allMembers.length) === allMembers.length;
   const victims = [
-    ...named,
-    ...(isFragile && all.some(({ address }) => !isReplica(address)) ? ["a member’s own machine"] : []),
+    ...machineNames,
+    ...(isFragile && allMembers.some(({ address }) => !isReplica(address)) ? ["a member’s own machine"] : []),
   ];
-  const loses = (what: readonly string[]): string =>
-    `Losing ${formatList(what, "or")} leaves the controller without a majority, so nothing can fail over${lease === undefined ? "" : " and the leader can lose its lease"}.`;
+  const loses = (lostParts: readonly string[]): string =>
+    `Losing ${formatList(lostParts, "or")} leaves the controller without a majority, so nothing can fail over${lease === undefined ? "" : " and the leader can lose its lease"}.`;
   return [
     ...(victims.length === 0 ? [] : [`${loses(victims)} Run three members on three machines.`]),
     ...(zones.length === 0

@@ -36,15 +36,15 @@ export function listPreferredVictims(
 }
 
 function findVictim(config: RunConfig, task: FailureTask, role: VictimRole): string {
-  const [shards, preferred] = [listInitialRoles(config), listPreferredVictims(config, task)];
-  if (role === "leader") return findLeaderTarget(shards, config, preferred).member;
-  return findFollowerTarget(shards, config, findLeaderTarget(shards, config), preferred).member;
+  const [shards, preferredVictims] = [listInitialRoles(config), listPreferredVictims(config, task)];
+  if (role === "leader") return findLeaderTarget(shards, config, preferredVictims).member;
+  return findFollowerTarget(shards, config, findLeaderTarget(shards, config), preferredVictims).member;
 }
 
 /** Setups that differ only in which replica leads at first. Failovers could lead to any of them. */
 function listLeaderChoices(setup: ClusterSetup, { cluster, shards }: RunConfig): readonly ClusterSetup[] {
   const count = shards === undefined ? cluster.replicaCount : 0;
-  return [setup, ...Array.from({ length: count }, (_, at) => withOption(setup, "cluster.leader", `r${at + 1}`))];
+  return [setup, ...Array.from({ length: count }, (_, index) => withOption(setup, "cluster.leader", `r${index + 1}`))];
 }
 
 /** The controller's leader at the start, if it is on a data machine. */
@@ -61,13 +61,13 @@ function placeFirstMember(task: FailureTask, role: VictimRole): ClusterSetup | u
     const config = configOfSetup(choice, seed);
     const [victim, possible] = [findVictim(config, task, role), listPossibleLeaders(config)];
     // The machine before the victim goes first, so that the victim keeps its member if one machine must go without.
-    const others = [
+    const otherCandidates = [
       ...possible.slice(possible.indexOf(victim) + 1),
       ...possible.slice(0, Math.max(0, possible.indexOf(victim))),
     ];
-    const first = leadsController ? possible.find((name) => name === victim) : others.at(-1);
+    const firstMember = leadsController ? possible.find((name) => name === victim) : otherCandidates.at(-1);
     const option = config.cluster.controller ? "cluster.controller.firstMember" : "cluster.metadata.firstMember";
-    if (first !== undefined) return withOption(choice, option, first);
+    if (firstMember !== undefined) return withOption(choice, option, firstMember);
     if (!leadsController && nameFirstMember(config) !== victim) return choice;
   }
   return undefined;

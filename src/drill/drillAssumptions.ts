@@ -101,8 +101,8 @@ export function listKeyAssumptions(column: DrillColumn): readonly string[] {
   ];
 }
 
-/** `all` are the columns that the reader sees together. Only `changes` depends on them. */
-export function describeColumn(column: DrillColumn, all: readonly DrillColumn[]): ColumnText {
+/** `allColumns` are the columns that the reader sees together. Only `changes` depends on them. */
+export function describeColumn(column: DrillColumn, allColumns: readonly DrillColumn[]): ColumnText {
   const { setup, tested, warnings } = column;
   const config = configOfSetup(tested);
   const preset = presetOfSetup(setup);
@@ -111,7 +111,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
     ...(preset && { calibration: presetLabel(preset) }),
     changes: describeSetup(
       setup,
-      all.map((other) => other.setup),
+      allColumns.map((otherColumn) => otherColumn.setup),
     ),
     assumptions: [
       ...compareWithDefaults(setup).sentences,

@@ -35,16 +35,19 @@ interface Tally {
 }
 
 function tally(results: readonly KnownResult[], matches: (result: CellResult) => boolean): Tally {
-  const same = results.filter(matches);
-  const real = same.filter(({ simulated }) => !matches(simulated)).length;
+  const matchingResults = results.filter(matches);
+  const realOnlyCount = matchingResults.filter(({ simulated }) => !matches(simulated)).length;
   return {
-    count: same.length,
-    source: real === 0 ? "" : ` (${real < same.length ? `${real} ` : ""}seen only on real servers)`,
+    count: matchingResults.length,
+    source:
+      realOnlyCount === 0
+        ? ""
+        : ` (${realOnlyCount < matchingResults.length ? `${realOnlyCount} ` : ""}seen only on real servers)`,
   };
 }
 
-function describeMore(what: string, { count, source }: Tally): string {
-  return count === 0 ? "" : `, and ${what} in ${count} more${source}`;
+function describeMore(description: string, { count, source }: Tally): string {
+  return count === 0 ? "" : `, and ${description} in ${count} more${source}`;
 }
 
 function countFailures(column: DrillColumn, isComplete: boolean): string {
@@ -60,20 +63,20 @@ function summarizeWrites(column: DrillColumn, isComplete: boolean): string {
   if (failsWithoutFault(column)) return "writes fail even when nothing is broken.";
   const results = listResults(column);
   const failures = countFailures(column, isComplete);
-  const gone = tally(results, ({ lostItems }) => lostItems.max > 0);
-  if (gone.count > 0) {
-    const more = tally(results, (result) => hasLoss(result) && result.lostItems.max === 0);
-    return `stored data is gone in ${gone.count} of ${failures}${describeMore("writes are lost", more)}.`;
+  const itemLosses = tally(results, ({ lostItems }) => lostItems.max > 0);
+  if (itemLosses.count > 0) {
+    const otherLosses = tally(results, (result) => hasLoss(result) && result.lostItems.max === 0);
+    return `stored data is gone in ${itemLosses.count} of ${failures}${describeMore("writes are lost", otherLosses)}.`;
   }
-  const losing = tally(results, ({ lostInTime }) => lostInTime.max > 0);
-  const late = tally(results, ({ lostInTime, lostWrites }) => lostInTime.max === 0 && lostWrites.max > 0);
-  if (losing.count > 0)
-    return `writes lost in ${losing.count} of ${failures}${losing.source}${describeMore("late writes", late)}.`;
-  if (late.count > 0) return `only late writes lost, in ${late.count} of ${failures}.`;
-  const stopped = tally(results, ({ recovery }) => recovery !== "alone");
+  const timelyLosses = tally(results, ({ lostInTime }) => lostInTime.max > 0);
+  const lateLosses = tally(results, ({ lostInTime, lostWrites }) => lostInTime.max === 0 && lostWrites.max > 0);
+  if (timelyLosses.count > 0)
+    return `writes lost in ${timelyLosses.count} of ${failures}${timelyLosses.source}${describeMore("late writes", lateLosses)}.`;
+  if (lateLosses.count > 0) return `only late writes lost, in ${lateLosses.count} of ${failures}.`;
+  const lastingOutages = tally(results, ({ recovery }) => recovery !== "alone");
   const length = results.some(({ recovery }) => recovery === "never") ? "indefinitely" : "until the fault ends";
-  if (stopped.count > 0)
-    return `no writes lost in ${failures}, but ${plural(stopped.count, "stops", "stop")} writes ${length}${stopped.source}.`;
+  if (lastingOutages.count > 0)
+    return `no writes lost in ${failures}, but ${plural(lastingOutages.count, "stops", "stop")} writes ${length}${lastingOutages.source}.`;
   const longest = Math.max(
     ...results.map(({ hasOutage, writeOutageSeconds }) => (hasOutage ? writeOutageSeconds.max : 0)),
   );
@@ -92,57 +95,63 @@ const SEARCH_CLAUSES: Readonly<Record<SearchFinding, (time: string) => string>> 
   realDiffer: () => "real replicas may never agree again",
 };
 
-function describeFindings(finding: SearchFinding, all: readonly RankedFinding[]): string {
-  const max = Math.max(...all.map(({ seconds }) => seconds));
+function describeFindings(finding: SearchFinding, allFindings: readonly RankedFinding[]): string {
+  const max = Math.max(...allFindings.map(({ seconds }) => seconds));
   return SEARCH_CLAUSES[finding](formatSearchSeconds({ min: max, max }));
 }
 
 /** A clause on the worst finding of one cell. */
 export function describeSearchHarm(result: CellResult): string {
-  const [worst] = listFindings(result.searches);
-  if (worst === undefined) return "searches are correct";
+  const [worstFinding] = listFindings(result.searches);
+  if (worstFinding === undefined) return "searches are correct";
   const { missingShare, onlyIsolated, wrongSeconds } = result.searches;
   // The share is what makes these answers worse than others that are wrong for longer.
-  if (worst.finding === "wrong" && !onlyIsolated && missingShare > MOST_MISSING_SHARE)
+  if (worstFinding.finding === "wrong" && !onlyIsolated && missingShare > MOST_MISSING_SHARE)
     return `searches miss up to ${Math.floor(100 * missingShare)}% of the items for ${formatSearchSeconds(wrongSeconds)}`;
   const { note } = describeSearches(result);
-  return `${describeFindings(worst.finding, [worst])}${note === undefined ? "" : ` (${note})`}`;
+  return `${describeFindings(worstFinding.finding, [worstFinding])}${note === undefined ? "" : ` (${note})`}`;
 }
 
 /** The worst kind of finding, and the failures that have it. */
 function describeWorstSearches(column: DrillColumn, isComplete: boolean): string {
   const list = (isBaseline: boolean) =>
     listResults(column, isBaseline)
-      .flatMap(({ searches }) => listFindings(searches).map((one) => ({ ...one, onlyIsolated: searches.onlyIsolated })))
+      .flatMap(({ searches }) =>
+        listFindings(searches).map((entry) => ({ ...entry, onlyIsolated: searches.onlyIsolated })),
+      )
       .sort(compareFindings);
-  const [[usual], all] = [list(true), list(false)];
-  if (usual !== undefined && all.every((one) => compareFindings(usual, one) <= 0))
-    return `${describeFindings(usual.finding, [usual])} even when nothing is broken.`;
-  const finding = all[0]?.finding;
+  const [[baselineFinding], allFindings] = [list(true), list(false)];
+  if (baselineFinding !== undefined && allFindings.every((entry) => compareFindings(baselineFinding, entry) <= 0))
+    return `${describeFindings(baselineFinding.finding, [baselineFinding])} even when nothing is broken.`;
+  const finding = allFindings[0]?.finding;
   if (finding === undefined) return `no search failed or was wrong${isComplete ? "" : " so far"}.`;
-  const select = (wanted: SearchFinding): typeof all => all.filter((one) => one.finding === wanted);
-  const countWith = (wanted: SearchFinding): Tally =>
-    tally(listResults(column), ({ searches }) => listFindings(searches).some((one) => one.finding === wanted));
+  const select = (wantedFinding: SearchFinding): typeof allFindings =>
+    allFindings.filter((entry) => entry.finding === wantedFinding);
+  const countWith = (wantedFinding: SearchFinding): Tally =>
+    tally(listResults(column), ({ searches }) =>
+      listFindings(searches).some((entry) => entry.finding === wantedFinding),
+    );
   const isWrong = finding === "wrong" || finding === "wrongUntilRepair";
   // Either kind of wrong answers would understate the other: one is longer, and the other may be commoner.
-  const [other, length] =
+  const [otherFinding, length] =
     finding === "wrong" ? (["wrongUntilRepair", "until the fault ends"] as const) : (["wrong", "temporarily"] as const);
-  const isIsolated = (wanted: SearchFinding): boolean => select(wanted).every(({ onlyIsolated }) => onlyIsolated);
-  const whose = isWrong && isIsolated(finding) ? "isolated clients’ " : "";
-  const more = isWrong
-    ? describeMore(`${whose && !isIsolated(other) ? "anyone’s " : ""}${length}`, countWith(other))
+  const isIsolated = (wantedFinding: SearchFinding): boolean =>
+    select(wantedFinding).every(({ onlyIsolated }) => onlyIsolated);
+  const subject = isWrong && isIsolated(finding) ? "isolated clients’ " : "";
+  const othersText = isWrong
+    ? describeMore(`${subject && !isIsolated(otherFinding) ? "anyone’s " : ""}${length}`, countWith(otherFinding))
     : "";
-  const baseline = usual === undefined ? "" : ", and suffer even when nothing is broken";
+  const baseline = baselineFinding === undefined ? "" : ", and suffer even when nothing is broken";
   const { count, source } = countWith(finding);
-  return `${whose}${describeFindings(finding, select(finding))} in ${count} of ${countFailures(column, isComplete)}${source}${more}${baseline}.`;
+  return `${subject}${describeFindings(finding, select(finding))} in ${count} of ${countFailures(column, isComplete)}${source}${othersText}${baseline}.`;
 }
 
 function summarizeSearches(column: DrillColumn, isComplete: boolean): string {
   const { length } = column.cells.filter(({ id }) =>
     listRealFindings(column, id).some(({ kind }) => kind === "unsearchable"),
   );
-  const rest = length === 0 ? "" : ` Real servers left items unsearchable in ${plural(length, "failure")}.`;
-  return describeWorstSearches(column, isComplete) + rest;
+  const realServersNote = length === 0 ? "" : ` Real servers left items unsearchable in ${plural(length, "failure")}.`;
+  return describeWorstSearches(column, isComplete) + realServersNote;
 }
 
 function leadsWithSearches(column: DrillColumn): boolean {
@@ -173,9 +182,9 @@ function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
     ["afterRepair", "until the repair"],
     ["never", "without resuming"],
   ] as const;
-  const parts = lengths.flatMap(([recovery, words]) => {
+  const parts = lengths.flatMap(([recovery, durationText]) => {
     const { count, source } = tally(outages, (result) => result.recovery === recovery);
-    return count === 0 ? [] : [`${words} in ${plural(count, "failure")}${source}`];
+    return count === 0 ? [] : [`${durationText} in ${plural(count, "failure")}${source}`];
   });
   return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
 }
@@ -185,30 +194,32 @@ function summarizeRealDifferences(column: DrillColumn): readonly string[] {
   const findings = listResults(column)
     .flatMap(({ searches }) => listFindings(searches))
     .sort(compareFindings);
-  const same = findings.filter(({ finding }) => finding === "realDiffer");
-  if (same.length === 0 || same[0] === findings[0]) return [];
-  return [`${capitalize(describeFindings("realDiffer", same))} in ${plural(same.length, "failure")}.`];
+  const realDifferences = findings.filter(({ finding }) => finding === "realDiffer");
+  if (realDifferences.length === 0 || realDifferences[0] === findings[0]) return [];
+  return [
+    `${capitalize(describeFindings("realDiffer", realDifferences))} in ${plural(realDifferences.length, "failure")}.`,
+  ];
 }
 
 /** The headline names the worst finding for the first cluster. */
 export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): DrillSummary {
-  const [first, ...others] = columns;
-  if (first === undefined || listResults(first).length === 0) return BEFORE_RESULTS;
+  const [firstColumn, ...otherColumns] = columns;
+  if (firstColumn === undefined || listResults(firstColumn).length === 0) return BEFORE_RESULTS;
   const isComplete = finishedRuns === totalRuns;
-  const comparisons = others
+  const comparisons = otherColumns
     .filter((column) => listResults(column).length > 0)
     .map((column) => summarizeColumn(column, isComplete));
-  const unfinished = listResults(first).filter(({ isFinished }) => !isFinished).length;
-  const caveat = unfinished === 0 ? [] : [`The drill could not finish ${plural(unfinished, "failure")}.`];
-  const otherSide = leadsWithSearches(first)
+  const unfinishedCount = listResults(firstColumn).filter(({ isFinished }) => !isFinished).length;
+  const caveat = unfinishedCount === 0 ? [] : [`The drill could not finish ${plural(unfinishedCount, "failure")}.`];
+  const otherSide = leadsWithSearches(firstColumn)
     ? `No write ${isComplete ? "was lost" : "has been lost so far"}.`
-    : capitalize(summarizeSearches(first, isComplete));
+    : capitalize(summarizeSearches(firstColumn, isComplete));
   return {
-    headline: summarizeColumn(first, isComplete),
+    headline: summarizeColumn(firstColumn, isComplete),
     detail: [
-      summarizeOutages(first, isComplete),
+      summarizeOutages(firstColumn, isComplete),
       otherSide,
-      ...summarizeRealDifferences(first),
+      ...summarizeRealDifferences(firstColumn),
       ...caveat,
       ...comparisons,
     ].join(" "),

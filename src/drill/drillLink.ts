@@ -68,15 +68,16 @@ function cannotOpen(reason: string): ScenarioResult<never> {
 }
 
 function parseDocument(json: unknown): ScenarioResult<readonly LinkedCluster[]> {
-  const made = versions.safeParse(json).data;
-  if (made !== undefined && (made.version > DOCUMENT_VERSION || made.model > MODEL_VERSION)) {
+  const linkVersions = versions.safeParse(json).data;
+  if (linkVersions !== undefined && (linkVersions.version > DOCUMENT_VERSION || linkVersions.model > MODEL_VERSION)) {
     return cannotOpen("It was made by a newer Replicascope.");
   }
-  const checked = document.safeParse(json, { reportInput: false });
-  if (!checked.success) return cannotOpen(formatScenarioProblem(problemFromZodIssues(json, checked.error.issues)));
-  const era = eraOfModel(checked.data.model);
+  const checkResult = document.safeParse(json, { reportInput: false });
+  if (!checkResult.success)
+    return cannotOpen(formatScenarioProblem(problemFromZodIssues(json, checkResult.error.issues)));
+  const era = eraOfModel(checkResult.data.model);
   const clusters: LinkedCluster[] = [];
-  for (const [index, entry] of checked.data.clusters.entries()) {
+  for (const [index, entry] of checkResult.data.clusters.entries()) {
     const file = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup }, era);
     if (!file.ok) return cannotOpen(`clusters[${index}].setup.${file.problem}`);
     if (entry.selected !== undefined && clusters.some(({ selected }) => selected !== undefined))

@@ -35,10 +35,10 @@ function formatSearch(search: LossSearch | undefined): string {
 
 function formatTable({ columns }: DrillTable, searches: NonNullable<MarkdownOptions["searches"]>): string {
   const rows = listFailureRows(columns).flatMap((failure) =>
-    failure.rows.map(({ label, cells }, at) => [at === 0 ? failure.title : "", label, ...cells.map(formatCell)]),
+    failure.rows.map(({ label, cells }, index) => [index === 0 ? failure.title : "", label, ...cells.map(formatCell)]),
   );
   if (searches.some((search) => search !== undefined))
-    rows.push(["Shortest way to lose a write", "", ...columns.map((_, at) => formatSearch(searches[at]))]);
+    rows.push(["Shortest way to lose a write", "", ...columns.map((_, index) => formatSearch(searches[index]))]);
   const header = ["Failure", "Requests", ...columns.map(({ name }) => escapeMarkdown(name))];
   return formatMarkdownTable(header, rows);
 }
@@ -53,8 +53,8 @@ function formatListBlock(title: string, items: readonly string[]): readonly stri
 }
 
 /** What a reader needs to know about a column before reading the table. */
-function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): string {
-  const sentences = listColumnSentences(describeColumn(column, all));
+function formatOverview(column: DrillColumn, allColumns: readonly DrillColumn[]): string {
+  const sentences = listColumnSentences(describeColumn(column, allColumns));
   const flags = listSetFlags(compareWithDefaults(column.setup).settings).join(" ");
   const test = flags === "" ? "" : ` These settings test a default installation: ${formatMarkdownCode(flags)}`;
   return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}${test}`;
@@ -64,11 +64,11 @@ function formatConclusion(column: DrillColumn, suggestions: ColumnSuggestions | 
   const conclusion = drawConclusion(column);
   if (conclusion === undefined) return [];
   const { failure, text, isOnlyReal } = conclusion;
-  const best = isOnlyReal ? undefined : suggestions?.get(failure)?.suggestions[0];
-  const otherLosses = best && describeOtherLosses(best, failure);
+  const bestSuggestion = isOnlyReal ? undefined : suggestions?.get(failure)?.suggestions[0];
+  const otherLosses = bestSuggestion && describeOtherLosses(bestSuggestion, failure);
   const remedy =
-    best &&
-    ` **What to change:** ${escapeMarkdown(formatChange(best.change))}. Its gain and price follow the table.${otherLosses ? ` ${otherLosses.text}` : ""}`;
+    bestSuggestion &&
+    ` **What to change:** ${escapeMarkdown(formatChange(bestSuggestion.change))}. Its gain and price follow the table.${otherLosses ? ` ${otherLosses.text}` : ""}`;
   return [`**Worst result of ${escapeMarkdown(column.name)}:** ${escapeMarkdown(text)}${remedy ?? ""}`];
 }
 
@@ -119,7 +119,9 @@ export function formatDrillMarkdown(
   const blocks = [
     "## Failover drill",
     `Simulated with Replicascope. ${escapeMarkdown(`${headline} ${detail}`)}`,
-    ...(finishedRuns < totalRuns ? [] : columns.flatMap((column, at) => formatConclusion(column, suggestions[at]))),
+    ...(finishedRuns < totalRuns
+      ? []
+      : columns.flatMap((column, index) => formatConclusion(column, suggestions[index]))),
     columns.map((column) => formatOverview(column, columns)).join("\n"),
     ...(finishedRuns < totalRuns
       ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]
@@ -127,7 +129,10 @@ export function formatDrillMarkdown(
     describeMethod(table),
     formatTable(table, searches),
     ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
-    ...columns.flatMap((column, at) => [...formatExplanations(column, suggestions[at]), ...formatCluster(column)]),
+    ...columns.flatMap((column, index) => [
+      ...formatExplanations(column, suggestions[index]),
+      ...formatCluster(column),
+    ]),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

@@ -30,21 +30,21 @@ export const MAX_DRILL_CLUSTERS = 3;
 
 /** In a partition, a region named like a replica or a client would stand in for that member. */
 function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
-  const expanded = setupOfScenario(expandSettings(scenarioOfSetup(setup)).file);
-  const { cluster, network } = expanded;
+  const expandedSetup = setupOfScenario(expandSettings(scenarioOfSetup(setup)).file);
+  const { cluster, network } = expandedSetup;
   const rename = (name: string): string => (/^[rc]\d+$/.test(name) ? `region ${name}` : name);
   if (cluster?.regions === undefined || cluster.regions.every(({ name }) => rename(name) === name)) return setup;
   const { regions, controller } = cluster;
   const { region, members } = controller ?? {};
-  const roundTrips = network?.regions?.map(({ between: [one, other], ...rest }) => ({
-    ...rest,
-    between: [rename(one), rename(other)] satisfies [string, string],
+  const roundTrips = network?.regions?.map(({ between: [from, to], ...fields }) => ({
+    ...fields,
+    between: [rename(from), rename(to)] satisfies [string, string],
   }));
   return {
-    ...expanded,
+    ...expandedSetup,
     cluster: {
       ...cluster,
-      regions: regions.map((one) => ({ ...one, name: rename(one.name) })),
+      regions: regions.map((entry) => ({ ...entry, name: rename(entry.name) })),
       ...(controller && {
         controller: {
           ...controller,
@@ -96,8 +96,8 @@ export function prepareSetup(setup: ClusterSetup, preset: Preset | undefined = p
 export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
   // An exported run does not name its preset, but its column still carries the database's name.
   const preset = presetOfSetup(setup);
-  const tested = prepareSetup(setup, preset);
-  const compiled = compileScenario(scenarioOfSetup(tested));
+  const testedSetup = prepareSetup(setup, preset);
+  const compiled = compileScenario(scenarioOfSetup(testedSetup));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;
   const mismatches = preset === undefined ? [] : listMismatches(preset.database, config);
@@ -109,7 +109,7 @@ export function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillC
   return {
     name,
     setup,
-    tested,
+    tested: testedSetup,
     cells,
     faultLength: chooseFaultLength(config),
     quickRestartTime: chooseQuickRestartTime(config),
@@ -167,8 +167,8 @@ export function planDrill(clusters: readonly DrillCluster[], requestedSeeds?: nu
   const seeds = requestedSeeds ?? (columns.some(hasManyShards) ? 1 : DEFAULT_DRILL_SEEDS);
   const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
   // The seed decides the placement of shards, and so whether a machine can both fail and lead the controller.
-  const runs = Array.from({ length: seeds }).flatMap((_, at) =>
-    columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, at + 1))),
+  const runs = Array.from({ length: seeds }).flatMap((_, index) =>
+    columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, index + 1))),
   );
   return { columns, seeds, longestFault, finishedRuns: 0, totalRuns: runs.length };
 }

@@ -50,9 +50,9 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
 }
 
 /** Continues the column's label, as in "Writes: Stop for 2.5 s". */
-function shortenOutage(main: string, { recovery, hasOutage }: CellResult): string {
-  if (recovery === "afterRepair") return `Stop ${main.toLowerCase()}`;
-  return recovery === "alone" && hasOutage ? `Stop for ${main}` : capitalize(main.replace(/^Writes /, ""));
+function shortenOutage(outageText: string, { recovery, hasOutage }: CellResult): string {
+  if (recovery === "afterRepair") return `Stop ${outageText.toLowerCase()}`;
+  return recovery === "alone" && hasOutage ? `Stop for ${outageText}` : capitalize(outageText.replace(/^Writes /, ""));
 }
 
 /** Outages that differ by less than this are not worth telling apart. */
@@ -72,10 +72,10 @@ function describeControllerCases(id: FailureId, { byController }: CellResult): r
       Math.abs(leading.writeOutageSeconds.max - other.writeOutageSeconds.max) < NOTABLE_DIFFERENCE_SECONDS);
   if (isAlike || describe(leading) === describe(other)) return [];
   const { ledGroup } = leading.worst;
-  const second = ledGroup === "metadata" ? "the second machine" : "the leader’s machine";
-  const machine = FAILURES[id].victim === "both" ? second : "its machine";
+  const machineText = ledGroup === "metadata" ? "the second machine" : "the leader’s machine";
+  const machine = FAILURES[id].victim === "both" ? machineText : "its machine";
   return [
-    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the ${ledGroup}`,
+    `${describe(other)}, or ${describe(leading).replace(/^./, (initial) => initial.toLowerCase())} if ${machine} leads the ${ledGroup}`,
   ];
 }
 
@@ -84,11 +84,11 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
   const config = configOfSetup(column.tested);
-  const [lost] = describeCount(result.lostInTime, "lost", "lost");
-  const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
+  const [lostText] = describeCount(result.lostInTime, "lost", "lost");
+  const lateText = `${lostText === undefined ? "" : "more "}acknowledged late and lost`;
   const failedWrites = result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes");
   const isUnguaranteed = !hasLoss(result) && result.risks.length > 0;
-  const counts = [...describeCount(result.lostAfterTimeout, late, late), ...failedWrites];
+  const counts = [...describeCount(result.lostAfterTimeout, lateText, lateText), ...failedWrites];
   const notes = [
     ...describeControllerCases(id, result),
     ...counts,
@@ -99,7 +99,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const outage = describeOutage(id, result);
   const warnings = listCellWarnings(column, id);
   const lateLosses =
-    lost === undefined
+    lostText === undefined
       ? describeCount(result.lostAfterTimeout, "late write lost", "late writes lost")
       : describeCount(result.lostAfterTimeout, "late", "late").map((count) => `plus ${count}`);
   const brief = {
@@ -113,7 +113,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   };
   return {
     ...outage,
-    ...(lost !== undefined && { lost }),
+    ...(lostText !== undefined && { lost: lostText }),
     ...(result.lostItems.max > 0 && { gone: `Data is gone: ${formatLostItems(result)}` }),
     notes,
     ...(warnings.length > 0 && { warnings: warnings.map(({ text }) => `Warning: ${text}`) }),
@@ -132,17 +132,17 @@ function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string 
 export function describeTrial(trial: FailureTrial): string {
   const { figures, hasOutage, recovery, isolatedClients, baseline, initialItems } = trial;
   const { writeOutageSeconds } = figures;
-  const ending = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
+  const recoveryNote = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
   const latency = baseline === undefined ? "continue" : `take ${formatLatencyMs(baseline.writeLatencyMs)}`;
   const parts = [
-    hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
+    hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${recoveryNote}` : `writes ${latency}`,
     describeLosses(figures),
     ...(initialItems.lost === 0 ? [] : [`${plural(initialItems.lost, "initial item is", "initial items are")} gone`]),
     ...listSearchClauses(trial.searches),
   ];
-  const without =
+  const exclusionNote =
     isolatedClients.length === 0
       ? ""
       : ` The outages leave out the ${trial.zone === undefined ? "isolated" : "failed zone’s"} ${formatList(isolatedClients)}.`;
-  return `In this run, ${formatList(parts)}.${without}${trial.isFinished ? "" : ` ${trial.warning}`}`;
+  return `In this run, ${formatList(parts)}.${exclusionNote}${trial.isFinished ? "" : ` ${trial.warning}`}`;
 }

@@ -60,8 +60,8 @@ function findSlowestFailover({ cluster, workload }: RunConfig): Micros {
 export function chooseFaultLength(config: RunConfig): Micros {
   const { excludeAfter = 0 } = metadataOf(config.cluster) ?? {};
   const { lease = 0, minFollowers = 0, followerTimeout = 0, dropFollowerAfter = 0 } = config.cluster.controller ?? {};
-  const forwarding = forwardsSearches(config.cluster) ? (config.cluster.leaderless?.forwardSearchesFor ?? 0) : 0;
-  const waits = [excludeAfter, forwarding, lease, dropFollowerAfter, minFollowers > 0 ? followerTimeout : 0];
+  const forwardingTime = forwardsSearches(config.cluster) ? (config.cluster.leaderless?.forwardSearchesFor ?? 0) : 0;
+  const waits = [excludeAfter, forwardingTime, lease, dropFollowerAfter, minFollowers > 0 ? followerTimeout : 0];
   const twice = 2 * Math.max(1, findFailureTimeout(config), ...waits);
   return roundUp(Math.max(twice, findSlowestFailover(config) + CLIENT_MARGIN), FAULT_LENGTH_STEP);
 }
@@ -75,12 +75,12 @@ export function chooseRestartTime({ cluster }: RunConfig, preset: Preset | undef
 export function chooseQuickRestartTime({ cluster }: RunConfig): Micros {
   const { controller, heartbeatInterval } = cluster;
   const election = electionTimeoutOf(cluster);
-  const usual = later(QUICK_RESTART_TIME, restartTimeOf(cluster));
+  const restartTime = later(QUICK_RESTART_TIME, restartTimeOf(cluster));
   const margin = controller
     ? silenceLimitOf(controller) - controller.pingInterval
     : election && election.min - heartbeatInterval;
   // Without a leader, there is no failover to forestall.
-  return margin === undefined ? usual : earlier(usual, roundUp(Math.max(1, margin / 2), millis(1)));
+  return margin === undefined ? restartTime : earlier(restartTime, roundUp(Math.max(1, margin / 2), millis(1)));
 }
 
 /** How long the follower and the leader are both down, before the follower returns. */
@@ -105,8 +105,8 @@ export function chooseStalenessLength(
   { cluster: { readPolicy, stalenessBound } }: RunConfig,
   faultLength: Micros,
 ): Micros {
-  const expires = readPolicy === "bounded" && stalenessBound <= MAX_AWAITED_RECOVERY;
-  return expires ? roundUp(stalenessBound + faultLength, FAULT_LENGTH_STEP) : ZERO;
+  const canExpire = readPolicy === "bounded" && stalenessBound <= MAX_AWAITED_RECOVERY;
+  return canExpire ? roundUp(stalenessBound + faultLength, FAULT_LENGTH_STEP) : ZERO;
 }
 
 /** The seeds spread the fault over the ping interval, because its phase decides when the failure is noticed. */
@@ -142,11 +142,11 @@ export function listFollowerAbsences(
   faultLength: Micros = chooseFaultLength(config),
 ): readonly Micros[] {
   const { cluster } = config;
-  const third = roundUp(faultLength / 3, seconds(1));
+  const thirdOfFault = roundUp(faultLength / 3, seconds(1));
   const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
-  const usual = waitsForTimeout ? later(third, chooseStepInterval(config)) : third;
-  const short = chooseAbsenceWithinLag(config);
-  return short < usual ? [short, usual] : [usual];
+  const baseLength = waitsForTimeout ? later(thirdOfFault, chooseStepInterval(config)) : thirdOfFault;
+  const shortAbsence = chooseAbsenceWithinLag(config);
+  return shortAbsence < baseLength ? [shortAbsence, baseLength] : [baseLength];
 }
 
 /**

@@ -28,8 +28,8 @@ function listClientZones({ cluster, shards, network }: RunConfig): readonly Regi
 export function listClientsInZone(config: RunConfig, zone: string): readonly string[] {
   const members = listClientZones(config).find(({ name }) => name === zone)?.replicas ?? [];
   const clients = clientIds(config.workload.clients);
-  const inside = clients.filter((id) => members.includes(homeReplicaOf(id, memberCount(config))));
-  return inside.length === clients.length ? [] : inside.map(nameOf);
+  const localClients = clients.filter((id) => members.includes(homeReplicaOf(id, memberCount(config))));
+  return localClients.length === clients.length ? [] : localClients.map(nameOf);
 }
 
 /** The requests that one client has open while none is answered. */
@@ -60,22 +60,23 @@ export function planWorkload(setup: ClusterSetup): WorkloadFile {
   workload.writesPerSecond = Math.max(workload.writesPerSecond, leastWriteRate);
   workload.searchesPerSecond ||= DEFAULT_WORKLOAD.searchesPerSecond;
   workload.searchesPerSecond = Math.max(workload.searchesPerSecond, Math.ceil(clients / MAX_SEARCH_GAP_SECONDS));
-  const needed = IN_FLIGHT_HEADROOM * countWaitingRequests(configOfSetup({ ...setup, workload }).workload);
-  if (workload.maxOpen === undefined && needed > config.workload.maxOpen)
-    workload.maxInFlight ??= Math.min(LIMITS.inFlight.max, needed);
+  const neededInFlight = IN_FLIGHT_HEADROOM * countWaitingRequests(configOfSetup({ ...setup, workload }).workload);
+  if (workload.maxOpen === undefined && neededInFlight > config.workload.maxOpen)
+    workload.maxInFlight ??= Math.min(LIMITS.inFlight.max, neededInFlight);
   return workload;
 }
 
 /** `config` has the workload that was planned for `setup`. */
 export function warnAboutWorkload(setup: ClusterSetup, config: RunConfig): readonly string[] {
-  const { workload: tested, shards } = config;
-  const writeGap = Math.ceil((10 * tested.clients * (shards?.count ?? 1)) / tested.writesPerSecond) / 10;
+  const { workload: testedWorkload, shards } = config;
+  const writeGap =
+    Math.ceil((10 * testedWorkload.clients * (shards?.count ?? 1)) / testedWorkload.writesPerSecond) / 10;
   const sparse = `The drill sends at most ${formatCount(LIMITS.rate.max)} writes a second, so each client writes to each shard only about every ${writeGap} s. An outage can be up to that much longer than its figure.`;
-  const waiting = countWaitingRequests(tested);
-  const crowded = `workload.maxInFlight is ${formatCount(tested.maxOpen)}, but an outage can keep ${formatCount(waiting)} requests of each client waiting. Requests that a client cannot send count as failed. Raise the limit, or add clients.`;
+  const waitingRequests = countWaitingRequests(testedWorkload);
+  const crowdedWarning = `workload.maxInFlight is ${formatCount(testedWorkload.maxOpen)}, but an outage can keep ${formatCount(waitingRequests)} requests of each client waiting. Requests that a client cannot send count as failed. Raise the limit, or add clients.`;
   return [
     ...(hasOwnVectors(setup) ? ["The drill uses the built-in product catalogue instead of your vectors."] : []),
-    ...(waiting > tested.maxOpen ? [crowded] : []),
+    ...(waitingRequests > testedWorkload.maxOpen ? [crowdedWarning] : []),
     ...(writeGap > 1 ? [sparse] : []),
   ];
 }

@@ -89,23 +89,23 @@ export function listSetFlags(settings: readonly SweptSetting[]): readonly string
 
 /** A change has one price, so it appears once, with every failure for which it is suggested. */
 function listChanges(column: DrillColumn, searches: ColumnSuggestions): readonly TextItem[] {
-  const all = [...searches].flatMap(([failure, { suggestions }]) =>
+  const allAdvice = [...searches].flatMap(([failure, { suggestions }]) =>
     suggestions.map((suggestion) => ({ failure, suggestion })),
   );
-  const changes = groupBy(sortAdvice(all), ({ suggestion }) => suggestion.change.title).map((same): TextItem => {
-    const [{ suggestion: first }] = same;
+  const changes = groupBy(sortAdvice(allAdvice), ({ suggestion }) => suggestion.change.title).map((group): TextItem => {
+    const [{ suggestion: firstSuggestion }] = group;
     // The failures keep the order of the table.
-    const gains = all
-      .filter((advice) => same.includes(advice))
+    const gains = allAdvice
+      .filter((advice) => group.includes(advice))
       .map(
         ({ failure, suggestion }) =>
           `${nameFailure(failure, column).title}: ${describeGain(suggestion, failure).join(" ")}`,
       );
-    const { replaces, caveats } = first.change;
-    const price = describePrice(first)?.join(" ") ?? "Not known yet.";
+    const { replaces, caveats } = firstSuggestion.change;
+    const price = describePrice(firstSuggestion)?.join(" ") ?? "Not known yet.";
     return {
-      title: formatChange(first.change),
-      flags: listSetFlags(first.change.settings).join(" "),
+      title: formatChange(firstSuggestion.change),
+      flags: listSetFlags(firstSuggestion.change.settings).join(" "),
       lines: [
         ...(replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`]),
         ...gains,

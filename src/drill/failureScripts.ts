@@ -64,12 +64,12 @@ function findLeader({ run, config }: ScriptedRun, options: Pick<FailureTask, "le
 }
 
 function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFailure {
-  const aim = aimAt(script.config, target.member);
-  script.act({ do: "pause", ...aim });
+  const selector = aimAt(script.config, target.member);
+  script.act({ do: "pause", ...selector });
   script.wait(length);
   const about = `${describeTarget(script.config, target)} freezes for ${formatSeconds(length)}. The others hear only silence from it.`;
   // With shards, a follower's machine may lead other shards.
-  return { about, repair: [{ do: "resume", ...aim }], hazards: target.leads > 0 ? ["failover"] : [] };
+  return { about, repair: [{ do: "resume", ...selector }], hazards: target.leads > 0 ? ["failover"] : [] };
 }
 
 export const waitWithoutFault: FailureScript = (script) => {
@@ -82,28 +82,28 @@ export const freezeLeader: FailureScript = (script, options) =>
 
 export const freezeFollower: FailureScript = (script, options) => {
   const { run, config } = script;
-  const preferred = listPreferredVictims(config, options);
-  const follower = findFollowerTarget(listRoles(run), config, findLeader(script, {}), preferred);
+  const preferredVictims = listPreferredVictims(config, options);
+  const follower = findFollowerTarget(listRoles(run), config, findLeader(script, {}), preferredVictims);
   return freeze(script, follower, options.faultLength);
 };
 
 export const crashLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const aim = aimAt(config, leader.member);
-  script.act({ do: "crash", ...aim, silent: false });
+  const selector = aimAt(config, leader.member);
+  script.act({ do: "crash", ...selector, silent: false });
   script.wait(faultLength);
   const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(faultLength)} later.`;
-  return { about, repair: [{ do: "restart", ...aim }], hazards: ["failover", "restart"] };
+  return { about, repair: [{ do: "restart", ...selector }], hazards: ["failover", "restart"] };
 };
 
 export const restartLeader: FailureScript = (script, options) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const [aim, downtime] = [aimAt(config, leader.member), present(options.downtime, "the downtime")];
-  script.act({ do: "crash", ...aim, silent: false });
+  const [selector, downtime] = [aimAt(config, leader.member), present(options.downtime, "the downtime")];
+  script.act({ do: "crash", ...selector, silent: false });
   script.wait(downtime);
-  script.act({ do: "restart", ...aim });
+  script.act({ do: "restart", ...selector });
   const isInTime = hasLeader(config.cluster) || downtime < config.workload.clientTimeout;
   const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later${isInTime ? ", before any timeout" : ""}.`;
   return { about, repair: [], hazards: ["restart"] };
@@ -112,14 +112,14 @@ export const restartLeader: FailureScript = (script, options) => {
 export const loseDisk: FailureScript = (script, { faultLength, ...options }) => {
   const { config } = script;
   const leader = findLeader(script, options);
-  const aim = aimAt(config, leader.member);
-  script.act({ do: "crash", ...aim, silent: true });
+  const selector = aimAt(config, leader.member);
+  script.act({ do: "crash", ...selector, silent: true });
   script.wait(faultLength);
-  const bootstraps =
+  const doesBootstrap =
     !hasLeader(config.cluster) && config.cluster.leaderless?.bootstrap && config.cluster.replicaCount > 1;
-  const refill = bootstraps ? " It copies the data from the others before it serves clients." : "";
+  const refill = doesBootstrap ? " It copies the data from the others before it serves clients." : "";
   const about = `${describeTarget(config, leader)} loses power, and returns with an empty disk ${formatSeconds(faultLength)} later.${refill}`;
-  return { about, repair: [{ do: "wipe", ...aim }], hazards: ["failover", "diskLoss"] };
+  return { about, repair: [{ do: "wipe", ...selector }], hazards: ["failover", "diskLoss"] };
 };
 
 export const isolateLeader: FailureScript = (script, { faultLength, ...options }) => {
@@ -166,12 +166,12 @@ export const crashZone: FailureScript = (script, options) => {
   const aims = shards === undefined ? replicas.map((replica) => ({ replica })) : [{ zone }];
   // An action on a zone includes its controller, but a region is not a target.
   const sites = typeof cluster.controller?.members === "object" ? cluster.controller.members : [];
-  const members = sites.flatMap((site, at) => ("zone" in site && site.zone === zone ? [{ member: at + 1 }] : []));
+  const members = sites.flatMap((site, index) => ("zone" in site && site.zone === zone ? [{ member: index + 1 }] : []));
   const controllerAims = shards === undefined ? [...(hitsController ? [{}] : []), ...members] : [];
-  script.act(...aims.map((aim): ActionFile => ({ do: "crash", ...aim, silent: true })));
-  script.act(...controllerAims.map((aim): ActionFile => ({ do: "crashController", ...aim })));
+  script.act(...aims.map((selector): ActionFile => ({ do: "crash", ...selector, silent: true })));
+  script.act(...controllerAims.map((selector): ActionFile => ({ do: "crashController", ...selector })));
   script.wait(options.faultLength);
-  const repair = aims.map((aim): ActionFile => ({ do: "restart", ...aim }));
+  const repair = aims.map((selector): ActionFile => ({ do: "restart", ...selector }));
   const victims = [
     ...(shards === undefined ? replicas : ["its machines"]),
     ...(hitsController ? ["the controller"] : []),
@@ -179,7 +179,7 @@ export const crashZone: FailureScript = (script, options) => {
   ];
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
-    repair: [...repair, ...controllerAims.map((aim): ActionFile => ({ do: "restartController", ...aim }))],
+    repair: [...repair, ...controllerAims.map((selector): ActionFile => ({ do: "restartController", ...selector }))],
     hazards: ["failover", "restart"],
     isolatedClients: listClientsInZone(script.config, zone),
   };

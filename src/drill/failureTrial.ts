@@ -101,8 +101,8 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   const faultAt = script.now;
   const wasHealthy = listWriteStalls(readRequests(run)).length === 0;
   searches.startProbing();
-  const played = play(script, { ...task, faultLength });
-  const { about, repair, isolatedClients = [], warning } = played;
+  const playedFailure = play(script, { ...task, faultLength });
+  const { about, repair, isolatedClients = [], warning } = playedFailure;
   const fault = { faultLength, isolatedClients };
   const isStopped = (): boolean => haveWritesStopped(readRequests(run), fault);
   const repairAt = script.now;
@@ -112,8 +112,10 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
   script.settle(faultLength);
   const view = chooseView(faultAt, isBaseline ? ZERO : downtime);
   const ledGroup = groupConfigOf(config.cluster)?.runs;
-  const second = hasLeader(config.cluster) ? "leader’s" : "second";
-  const note = leadsController ? ` The ${victim === "both" ? second : "same"} machine also leads the ${ledGroup}.` : "";
+  const secondName = hasLeader(config.cluster) ? "leader’s" : "second";
+  const note = leadsController
+    ? ` The ${victim === "both" ? secondName : "same"} machine also leads the ${ledGroup}.`
+    : "";
   const { title } = nameFailure(failure, { hasLeader: hasLeader(config.cluster) });
   const presentation = { title, about: `${capitalize(about)}${note}`, view };
   const conclude = (): FailureRun["trial"] => {
@@ -133,7 +135,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureRun {
       ...verdict,
       initialItems: countItems(),
       ...(verdict.hasOutage && outage && { outage: restartsOnlyCopy(failure, config) ? blameRestart(outage) : outage }),
-      risks: listRisks(setup, config, played),
+      risks: listRisks(setup, config, playedFailure),
       losses,
       obstacles,
       isolatedClients,
@@ -161,15 +163,15 @@ function concludeExtended({ trial, judgeSearches }: FailureRun): FailureTrial {
 export function runFailureTrial(task: FailureTask): FailureTrial {
   const config = configOfSetup(task.setup);
   const restart = FAILURES[task.failure].ending === "restart" ? restartTimeOf(config.cluster) : ZERO;
-  const first = runFailure(task, later(task.faultLength, restart));
-  let trial: FailureTrial = { ...first.trial, searches: first.judgeSearches() };
-  const extended = chooseExtendedLength(config, task.faultLength);
-  if (trial.recovery === "afterRepair" && !first.wasStuck && extended > trial.faultLength) {
-    const longer = runFailure(task, extended);
-    if (longer.trial.recovery === "alone") trial = concludeExtended(longer);
+  const firstRun = runFailure(task, later(task.faultLength, restart));
+  let trial: FailureTrial = { ...firstRun.trial, searches: firstRun.judgeSearches() };
+  const extendedLength = chooseExtendedLength(config, task.faultLength);
+  if (trial.recovery === "afterRepair" && !firstRun.wasStuck && extendedLength > trial.faultLength) {
+    const longerRun = runFailure(task, extendedLength);
+    if (longerRun.trial.recovery === "alone") trial = concludeExtended(longerRun);
   }
-  const expired = chooseStalenessLength(config, task.faultLength);
-  if (trial.searches.wrongUntilRepair === undefined || expired <= trial.faultLength) return trial;
-  const longest = concludeExtended(runFailure(task, expired));
+  const stalenessLength = chooseStalenessLength(config, task.faultLength);
+  if (trial.searches.wrongUntilRepair === undefined || stalenessLength <= trial.faultLength) return trial;
+  const longest = concludeExtended(runFailure(task, stalenessLength));
   return longest.searches.wrongUntilRepair === undefined ? longest : trial;
 }

@@ -69,20 +69,23 @@ function countShards(shards: Shards, name: string, ...roles: readonly MemberRole
 
 /** The member with the highest scores, of which the first score counts most. Ties go to the lowest number. */
 function pickTarget(shards: Shards, members: readonly string[], score: (member: string) => readonly number[]): Target {
-  const ranked = members.map((member) => ({ member, scores: score(member) }));
-  ranked.sort((a, b) => b.scores.map((value, at) => value - (a.scores[at] ?? 0)).find((gap) => gap !== 0) ?? 0);
-  const { member } = present(ranked[0], "a member to fail");
+  const scoredMembers = members.map((member) => ({ member, scores: score(member) }));
+  scoredMembers.sort(
+    (a, b) =>
+      b.scores.map((value, index) => value - (a.scores[index] ?? 0)).find((difference) => difference !== 0) ?? 0,
+  );
+  const { member } = present(scoredMembers[0], "a member to fail");
   return { member, leads: countShards(shards, member, "leader") };
 }
 
-/** The member that leads the most shards. Without leaders, the member that holds the most. `preferred` leaders come first. */
-export function findLeaderTarget(shards: Shards, config: RunConfig, preferred: readonly string[] = []): Target {
+/** The member that leads the most shards. Without leaders, the member that holds the most. `preferredVictims` leaders come first. */
+export function findLeaderTarget(shards: Shards, config: RunConfig, preferredVictims: readonly string[] = []): Target {
   return pickTarget(shards, listMembers(config), (member) => {
-    const leads = countShards(shards, member, "leader");
+    const ledShardCount = countShards(shards, member, "leader");
     return [
-      Number(leads > 0 && preferred.includes(member)),
-      leads,
-      leads > 0 ? 0 : countShards(shards, member, "inSync", "follower"),
+      Number(ledShardCount > 0 && preferredVictims.includes(member)),
+      ledShardCount,
+      ledShardCount > 0 ? 0 : countShards(shards, member, "inSync", "follower"),
     ];
   });
 }
@@ -92,21 +95,21 @@ export function findFollowerTarget(
   shards: Shards,
   config: RunConfig,
   leader: Target,
-  preferred: readonly string[] = [],
+  preferredVictims: readonly string[] = [],
 ): Target {
   const roles = leader.leads > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
-  const led = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
-  const others = listMembers(config).filter((member) => member !== leader.member);
+  const ledShards = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
+  const otherMembers = listMembers(config).filter((member) => member !== leader.member);
   // A regional quorum suffers only from a second failure in the same region.
   const regions = usesRegionalQuorums(config.cluster) ? config.cluster.regions : [];
   const neighbours =
     regions.map(({ replicas }) => replicas.map(nameOf)).find((names) => names.includes(leader.member)) ?? [];
-  return pickTarget(shards, others, (member) => {
-    const follows = countShards(led, member, "inSync", "follower");
+  return pickTarget(shards, otherMembers, (member) => {
+    const follows = countShards(ledShards, member, "inSync", "follower");
     return [
-      Number(preferred.includes(member)),
+      Number(preferredVictims.includes(member)),
       Math.sign(follows),
-      Math.sign(countShards(led, member, "inSync")),
+      Math.sign(countShards(ledShards, member, "inSync")),
       -countShards(shards, member, "leader"),
       follows,
       Number(neighbours.includes(member)),
@@ -125,14 +128,18 @@ export function aimAt(
 /** The client that is located with `member`, or else the first client. */
 export function findClientBeside(config: RunConfig, member: string): string {
   const clients = clientIds(config.workload.clients);
-  const own = clients.find((id) => nameMember(config, homeReplicaOf(id, memberCount(config))) === member);
-  return nameOf(own ?? present(clients[0], "a client"));
+  const localClient = clients.find((id) => nameMember(config, homeReplicaOf(id, memberCount(config))) === member);
+  return nameOf(localClient ?? present(clients[0], "a client"));
 }
 
 /** Separates `members` and `client` from all other members and clients, and from the controller. */
 export function createIsolation(config: RunConfig, members: readonly string[], client: string): ActionFile {
-  const isolated = [...members, client];
+  const isolatedNames = [...members, client];
   const isSeparate = hasController(config.cluster) && listMemberMachines(config).length === 0;
   const leavesOnlyController = isSeparate && members.length === memberCount(config);
-  return { do: "partition", groups: leavesOnlyController ? [isolated, ["controller"]] : [isolated], alone: true };
+  return {
+    do: "partition",
+    groups: leavesOnlyController ? [isolatedNames, ["controller"]] : [isolatedNames],
+    alone: true,
+  };
 }

@@ -19,7 +19,9 @@ export function haveWritesStopped(requests: RequestsSoFar, { faultLength, isolat
   const shardLimit = STOPPED_SHARD_SHARE * faultLength;
   return listWriteStalls(requests).some(({ client, waited, sinceSuccess }) => {
     if (!isCounted(client) || waited < shardLimit) return false;
-    const isShardSilent = [...sinceSuccess].every(([other, since]) => !isCounted(other) || since >= shardLimit);
+    const isShardSilent = [...sinceSuccess].every(
+      ([otherClient, silence]) => !isCounted(otherClient) || silence >= shardLimit,
+    );
     return isShardSilent || waited >= STOPPED_CLIENT_SHARE * faultLength;
   });
 }
@@ -29,30 +31,30 @@ export function readFigures(
   { clients, writes, answers }: ClientReport,
   isolatedClients: readonly string[],
 ): TrialFigures {
-  const counted = Object.entries(clients.byClient).filter(([name]) => !isolatedClients.includes(name));
-  const sum = (count: (name: string, figures: ClientFigures) => number): number =>
-    counted.reduce((total, [name, figures]) => total + count(name, figures), 0);
+  const countedClients = Object.entries(clients.byClient).filter(([name]) => !isolatedClients.includes(name));
+  const sumOverClients = (count: (name: string, figures: ClientFigures) => number): number =>
+    countedClients.reduce((total, [name, figures]) => total + count(name, figures), 0);
   return {
     lostWrites: writes.lost,
     lostInTime: writes.lost - writes.lostAfterTimeout,
     lostAfterTimeout: writes.lostAfterTimeout,
-    writeOutageSeconds: Math.max(0, ...counted.map(([, figures]) => figures.longestWriteOutageSeconds)),
-    failedWrites: sum((_, figures) => countUnsuccessful(figures.writes)),
-    failedSearches: sum((_, figures) => countUnsuccessful(figures.searches)),
-    partialSearches: sum((name) => answers?.partialByClient[name] ?? 0),
+    writeOutageSeconds: Math.max(0, ...countedClients.map(([, figures]) => figures.longestWriteOutageSeconds)),
+    failedWrites: sumOverClients((_, figures) => countUnsuccessful(figures.writes)),
+    failedSearches: sumOverClients((_, figures) => countUnsuccessful(figures.searches)),
+    partialSearches: sumOverClients((name) => answers?.partialByClient[name] ?? 0),
   };
 }
 
-/** Judges a finished run. `neededRepair` says whether writes had stopped when the fault was repaired. */
+/** Judges a finished run. `didNeedRepair` says whether writes had stopped when the fault was repaired. */
 export function judgeRequests(
   requests: RequestsSoFar,
   report: ClientReport,
   fault: JudgedFault,
-  neededRepair: boolean,
+  didNeedRepair: boolean,
 ): Verdict {
   return {
     figures: readFigures(report, fault.isolatedClients),
     hasOutage: [...listClientsWithOutage(requests)].some((client) => !fault.isolatedClients.includes(nameOf(client))),
-    recovery: haveWritesStopped(requests, fault) ? "never" : neededRepair ? "afterRepair" : "alone",
+    recovery: haveWritesStopped(requests, fault) ? "never" : didNeedRepair ? "afterRepair" : "alone",
   };
 }

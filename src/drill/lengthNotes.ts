@@ -19,9 +19,9 @@ const WHOLE_RESTART_SHARE = 0.9;
 function lastsWholeRestart(outage: number, { cluster }: RunConfig): boolean {
   const { controller, replicaCount } = cluster;
   const election = controller?.members === undefined ? ZERO : electionTimeOf(controller);
-  const unrelated =
+  const unrelatedDelay =
     countRequiredReplicas(cluster) < replicaCount ? after(controller?.promotionTime ?? ZERO, election) : ZERO;
-  return outage - toSeconds(unrelated) >= WHOLE_RESTART_SHARE * toSeconds(restartTimeOf(cluster));
+  return outage - toSeconds(unrelatedDelay) >= WHOLE_RESTART_SHARE * toSeconds(restartTimeOf(cluster));
 }
 
 function readOutage({ hasOutage, writeOutageSeconds }: CellResult): number {
@@ -53,12 +53,14 @@ function describeLagLimit({ lostWrites, recovery, worst }: CellResult, config: R
 
 export const describeBothDown: LengthNotes = (result, config, hasCounts) => {
   const { recovery, worst, faultSeconds } = result;
-  const both = toSeconds(chooseBothDownTime(config));
+  const bothDownSeconds = toSeconds(chooseBothDownTime(config));
   if (!hasCounts)
-    return recovery === "alone" && Math.round(readOutage(result)) >= both ? [`Both are down for ${both} s`] : [];
-  const [first, second] = hasLeader(config.cluster) ? ["follower", "leader"] : ["first", "second"];
+    return recovery === "alone" && Math.round(readOutage(result)) >= bothDownSeconds
+      ? [`Both are down for ${bothDownSeconds} s`]
+      : [];
+  const [firstName, secondName] = hasLeader(config.cluster) ? ["follower", "leader"] : ["first", "second"];
   return [
-    `Down: ${first} ${toSeconds(worst.absence ?? ZERO)} s, both ${both} s, ${second} ${formatRange(faultSeconds, String)} s`,
+    `Down: ${firstName} ${toSeconds(worst.absence ?? ZERO)} s, both ${bothDownSeconds} s, ${secondName} ${formatRange(faultSeconds, String)} s`,
     ...describeLagLimit(result, config),
   ];
 };

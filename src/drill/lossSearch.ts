@@ -20,20 +20,24 @@ async function runUntilLoss(
   setup: ClusterSetup,
   sequences: readonly Sequence[],
   runner: TrialRunner,
-  onTrial?: (tried: number) => void,
+  onTrial?: (triedCount: number) => void,
 ): Promise<readonly SequenceTrial[]> {
-  const arrived = new Map<number, SequenceTrial>();
+  const finishedTrials = new Map<number, SequenceTrial>();
   const trials: SequenceTrial[] = [];
   await runBatch(
     sequences.map((steps) => ({ kind: "sequence", setup, steps })),
     runner,
     (trial, position) => {
       assert(trial.kind === "sequence", "a sequence's task gave another kind of result");
-      arrived.set(position, trial);
+      finishedTrials.set(position, trial);
       // A loss ends the search only once every earlier sequence is known to lose nothing.
-      for (let next = arrived.get(trials.length); next !== undefined; next = arrived.get(trials.length)) {
-        trials.push(next);
-        if (next.lostWrites + next.lostItems > 0) return "stop";
+      for (
+        let nextTrial = finishedTrials.get(trials.length);
+        nextTrial !== undefined;
+        nextTrial = finishedTrials.get(trials.length)
+      ) {
+        trials.push(nextTrial);
+        if (nextTrial.lostWrites + nextTrial.lostItems > 0) return "stop";
         onTrial?.(trials.length);
       }
       return "continue";
@@ -55,23 +59,28 @@ export async function findShortestLoss(
   let level: readonly Sequence[] = [[]];
   let sequences = 0;
   for (let length = 0; level.length > 0; length += 1) {
-    const allowed = length === 0 ? level : level.slice(0, maxSequences - sequences);
-    const size = { steps: length, total: level.length, allowed: allowed.length };
-    const report = (tried: number): void =>
-      onProgress?.({ status: "searching", sequences: sequences + tried, includesDiskLoss, level: { ...size, tried } });
+    const allowedSequences = length === 0 ? level : level.slice(0, maxSequences - sequences);
+    const size = { steps: length, total: level.length, allowed: allowedSequences.length };
+    const report = (triedCount: number): void =>
+      onProgress?.({
+        status: "searching",
+        sequences: sequences + triedCount,
+        includesDiskLoss,
+        level: { ...size, tried: triedCount },
+      });
     report(0);
-    const trials = await runUntilLoss(tested, allowed, runner, length === 0 ? undefined : report);
+    const trials = await runUntilLoss(tested, allowedSequences, runner, length === 0 ? undefined : report);
     if (length > 0) sequences += trials.length;
     const trial = trials.at(-1);
     if (trial !== undefined && trial.lostWrites + trial.lostItems > 0)
       return { status: "found", trial, sequences, includesDiskLoss };
-    if (allowed.length < level.length)
+    if (allowedSequences.length < level.length)
       return { status: "limited", sequences, includesDiskLoss, level: { ...size, tried: trials.length } };
     if (length === MAX_LOSS_STEPS) break;
     // Every run ends with a repair, so healing as the last step would only repeat a shorter sequence.
     const isUseful = ({ kind }: LossStep): boolean => kind !== "heal" || length + 1 < MAX_LOSS_STEPS;
-    level = allowed.flatMap((steps, at) =>
-      listNextSteps(config, steps, trials[at]?.roles ?? [], includesDiskLoss)
+    level = allowedSequences.flatMap((steps, index) =>
+      listNextSteps(config, steps, trials[index]?.roles ?? [], includesDiskLoss)
         .filter(isUseful)
         .map((step) => [...steps, step]),
     );

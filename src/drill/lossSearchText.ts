@@ -23,8 +23,8 @@ function describeEndedLevels({ sequences, level }: UnfinishedSearch): string | u
 }
 
 function afterEndedLevels(search: UnfinishedSearch, text: string): string {
-  const ended = describeEndedLevels(search);
-  return ended === undefined ? text : `No loss in ${ended}. ${text}`;
+  const endedLevels = describeEndedLevels(search);
+  return endedLevels === undefined ? text : `No loss in ${endedLevels}. ${text}`;
 }
 
 function describeProgress(search: UnfinishedSearch): string {
@@ -44,15 +44,15 @@ export function describeLossSearch(search: LossSearch): string {
     case "exhausted":
       return `Nothing found in ${sequences} of up to ${MAX_LOSS_STEPS} steps, ${scope}`;
     case "limited": {
-      const ended = describeEndedLevels(search);
-      const last = `${formatTried(search.level)} of ${plural(search.level.steps, "step")}`;
-      const tried = ended === undefined ? last : `${ended} or in ${last}`;
-      return `Nothing found in ${tried}, ${scope}. The search stopped at its limit of ${sequences}`;
+      const endedLevels = describeEndedLevels(search);
+      const lastLevel = `${formatTried(search.level)} of ${plural(search.level.steps, "step")}`;
+      const triedText = endedLevels === undefined ? lastLevel : `${endedLevels} or in ${lastLevel}`;
+      return `Nothing found in ${triedText}, ${scope}. The search stopped at its limit of ${sequences}`;
     }
     case "found": {
       const { faults, lostWrites, lostAfterTimeout, lostItems } = search.trial;
-      const late = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
-      const extent = lostItems > 0 ? ` (also loses ${plural(lostItems, "initial item")})` : late;
+      const lateNote = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
+      const extent = lostItems > 0 ? ` (also loses ${plural(lostItems, "initial item")})` : lateNote;
       return faults.length === 0
         ? "Writes are lost without any fault"
         : `${plural(faults.length, "step")}: ${faults.join(", then ")}${extent}`;

@@ -30,16 +30,16 @@ function involves(step: LossStep, member: string): boolean {
 /** Members with the same role that took part in the same steps are interchangeable, so one stands for all. */
 function pickRepresentatives(steps: readonly LossStep[], roles: readonly MemberRole[]): readonly MemberRole[] {
   const keys = roles.map(({ member, role }) => [role, ...steps.map((step) => involves(step, member))].join());
-  return roles.filter((_, at) => keys.indexOf(keys[at] ?? "") === at);
+  return roles.filter((_, index) => keys.indexOf(keys[index] ?? "") === index);
 }
 
 /** The leader, or any replica of a leaderless cluster, with just enough others to acknowledge a write. */
-function findWriteQuorum({ cluster }: RunConfig, running: readonly MemberRole[]): readonly string[] {
+function findWriteQuorum({ cluster }: RunConfig, runningRoles: readonly MemberRole[]): readonly string[] {
   const size = replicasToAcknowledge(cluster);
-  const isLed = !hasLeader(cluster) || running[0]?.role === "leader";
+  const isLed = !hasLeader(cluster) || runningRoles[0]?.role === "leader";
   const leavesSomething = size < cluster.replicaCount || hasController(cluster);
-  return isLed && leavesSomething && size > 1 && size <= running.length
-    ? running.slice(0, size).map(({ member }) => member)
+  return isLed && leavesSomething && size > 1 && size <= runningRoles.length
+    ? runningRoles.slice(0, size).map(({ member }) => member)
     : [];
 }
 
@@ -53,10 +53,10 @@ export function listNextSteps(
   includesDiskLoss: boolean,
 ): readonly LossStep[] {
   const { crashed, isolated } = findOpenFaults(steps);
-  const ranked = roles.toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role));
-  const running = ranked.filter(({ member }) => !crashed.includes(member));
-  const targets = pickRepresentatives(steps, running).map(({ member }) => member);
-  const groups = [...targets.map((member) => [member]), findWriteQuorum(config, running)].filter(
+  const sortedRoles = roles.toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role));
+  const runningRoles = sortedRoles.filter(({ member }) => !crashed.includes(member));
+  const targets = pickRepresentatives(steps, runningRoles).map(({ member }) => member);
+  const groups = [...targets.map((member) => [member]), findWriteQuorum(config, runningRoles)].filter(
     (members) => members.length > 0 && members.join() !== isolated.join(),
   );
   return [

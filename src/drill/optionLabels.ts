@@ -56,7 +56,7 @@ const ALL_LABELS: Readonly<Record<string, string>> = {
 };
 
 const SWITCHES: Readonly<Record<string, string>> = { true: "on", false: "off" };
-const PLACES: Readonly<Record<string, string>> = {
+const PLACEMENT_LABELS: Readonly<Record<string, string>> = {
   shared: "on the data machines",
   default: "on separate machines",
   separate: "on separate machines",
@@ -68,11 +68,12 @@ function splitCamelCase(name: string): string {
 
 /** Such as "failover timeout 5 s". `name` has no sections, and an option that is not set has the value "default". */
 export function describeOption(name: string, value: string, controller = "controller"): string {
-  if (name === "controller.members") return `${controller} ${PLACES[value] ?? `on ${value.replaceAll("–", " + ")}`}`;
+  if (name === "controller.members")
+    return `${controller} ${PLACEMENT_LABELS[value] ?? `on ${value.replaceAll("–", " + ")}`}`;
   if (name === "controller.region")
     return `${controller} ${value === "default" ? "in no single zone" : `in zone “${value}”`}`;
   if (name === "hedgeAfter" && /^0[a-z]+$/.test(value)) return "no hedging";
   const label = (ALL_LABELS[name] ?? splitCamelCase(name)).replace(/^./, (letter) => letter.toLowerCase());
-  const words: Readonly<Record<string, string>> = name === "readPolicy" ? SEARCH_TARGETS : SWITCHES;
-  return `${label} ${words[value] ?? splitCamelCase(value).replace(/(?<=\d)(?=(us|ms|s|min|h)\b)/g, " ")}`;
+  const valueLabels: Readonly<Record<string, string>> = name === "readPolicy" ? SEARCH_TARGETS : SWITCHES;
+  return `${label} ${valueLabels[value] ?? splitCamelCase(value).replace(/(?<=\d)(?=(us|ms|s|min|h)\b)/g, " ")}`;
 }

@@ -31,19 +31,19 @@ function listServers(runs: Runs): readonly string[] {
 }
 
 function findLoss(runs: Runs, { lostInTime, lostItems }: CellResult): readonly RealFinding[] {
-  const losing = runs.filter(({ lost }) => lost > 0);
-  if (losing.length === 0 || lostInTime.max + lostItems.max > 0) return [];
-  const range = findRange(losing.map(({ lost }) => lost));
+  const losingRuns = runs.filter(({ lost }) => lost > 0);
+  if (losingRuns.length === 0 || lostInTime.max + lostItems.max > 0) return [];
+  const range = findRange(losingRuns.map(({ lost }) => lost));
   const text = `real servers lost ${formatRange(range, formatCount)}`;
-  return [{ side: "writes", kind: "loss", range, text, servers: listServers(losing) }];
+  return [{ side: "writes", kind: "loss", range, text, servers: listServers(losingRuns) }];
 }
 
-function findWorseRecovery(runs: Runs, side: RealFinding["side"], simulated: Recovery): readonly RealFinding[] {
+function findWorseRecovery(runs: Runs, side: RealFinding["side"], simulatedRecovery: Recovery): readonly RealFinding[] {
   for (const kind of ["never", "afterRepair"] as const) {
-    if (kind === simulated) break;
-    const same = runs.filter((run) => (side === "writes" ? run : run.searches)?.recovery === kind);
+    if (kind === simulatedRecovery) break;
+    const matchingRuns = runs.filter((run) => (side === "writes" ? run : run.searches)?.recovery === kind);
     const text = `real servers ${kind === "never" ? `did not resume ${side}` : `stopped ${side} until the repair`}`;
-    if (same.length > 0) return [{ side, kind, text, servers: listServers(same) }];
+    if (matchingRuns.length > 0) return [{ side, kind, text, servers: listServers(matchingRuns) }];
   }
   return [];
 }
@@ -54,24 +54,24 @@ function findWrongAnswers(runs: Runs, { searches: { wrongSeconds } }: CellResult
     return [
       { side: "searches", kind: "staysWrong", text: "real searches stayed wrong", servers: listServers(endless) },
     ];
-  const wrong = runs.filter(({ searches }) => searches?.wrongSeconds);
-  if (wrong.length === 0 || wrongSeconds.max > 0) return [];
-  const range = findRange(wrong.map(({ searches }) => searches?.wrongSeconds ?? 0));
+  const wrongRuns = runs.filter(({ searches }) => searches?.wrongSeconds);
+  if (wrongRuns.length === 0 || wrongSeconds.max > 0) return [];
+  const range = findRange(wrongRuns.map(({ searches }) => searches?.wrongSeconds ?? 0));
   const text = `real searches were wrong for ${formatSearchSeconds(range)}`;
-  return [{ side: "searches", kind: "wrong", range, text, servers: listServers(wrong) }];
+  return [{ side: "searches", kind: "wrong", range, text, servers: listServers(wrongRuns) }];
 }
 
 /** A server stored these items, but its searches never found them again. */
 function findUnsearchable(runs: Runs, { searches: { wrongSeconds } }: CellResult): readonly RealFinding[] {
-  const same = runs.filter(({ searches }) => searches?.unsearchable);
-  if (same.length === 0 || !Number.isFinite(wrongSeconds.max)) return [];
-  const items = plural(Math.max(...same.map(({ searches }) => searches?.unsearchable ?? 0)), "item");
+  const matchingRuns = runs.filter(({ searches }) => searches?.unsearchable);
+  if (matchingRuns.length === 0 || !Number.isFinite(wrongSeconds.max)) return [];
+  const items = plural(Math.max(...matchingRuns.map(({ searches }) => searches?.unsearchable ?? 0)), "item");
   return [
     {
       side: "searches",
       kind: "unsearchable",
       text: `real servers left ${items} unsearchable`,
-      servers: listServers(same),
+      servers: listServers(matchingRuns),
     },
   ];
 }

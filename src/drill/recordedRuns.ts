@@ -47,16 +47,16 @@ export function findRange(values: readonly number[]): Range {
 }
 
 function describeRuns(runs: readonly RecordedRun[]): string {
-  const outcomes = groupBy(runs, ({ recovery }) => recovery).map((same) => {
-    const [{ recovery }] = same;
+  const outcomes = groupBy(runs, ({ recovery }) => recovery).map((group) => {
+    const [{ recovery }] = group;
     if (recovery !== "alone") return recovery === "never" ? "writes did not resume" : "writes stopped until the repair";
-    const outage = findRange(same.map(({ outageSeconds }) => outageSeconds));
+    const outage = findRange(group.map(({ outageSeconds }) => outageSeconds));
     return outage.max < LEAST_OUTAGE_SECONDS
       ? "writes did not stop"
       : `writes stopped for ${formatRange(outage, formatOutage)} s`;
   });
-  const lost = findRange(runs.map((run) => run.lost));
-  return `${outcomes.join(" or ")}, and ${lost.max === 0 ? "none were" : `${formatRange(lost, formatCount)} ${lost.max === 1 ? "was" : "were"}`} lost`;
+  const lostWrites = findRange(runs.map((run) => run.lost));
+  return `${outcomes.join(" or ")}, and ${lostWrites.max === 0 ? "none were" : `${formatRange(lostWrites, formatCount)} ${lostWrites.max === 1 ? "was" : "were"}`} lost`;
 }
 
 /** Spells out what the drill assumes, so that it makes no difference whether the setup does. */
@@ -76,18 +76,18 @@ function replaceShards(
   replace: (shards: ClusterSetup["shards"]) => ClusterSetup["shards"],
 ): ClusterSetup | undefined {
   const { file } = expandSettings(scenarioOfSetup(withOption(setup, "workload.dataset", undefined)));
-  const checked = checkSetup({ ...file, shards: replace(file.shards) });
-  return checked.ok ? checked.value : undefined;
+  const checkResult = checkSetup({ ...file, shards: replace(file.shards) });
+  return checkResult.ok ? checkResult.value : undefined;
 }
 
 /** One shard with the usual nodes and options is the same real cluster as a setup without shards. */
 function normalize(setup: ClusterSetup): RunConfig {
   const config = compile(setup);
-  const unsharded = config.shards?.count === 1 && replaceShards(setup, () => undefined);
-  if (!unsharded) return config;
-  const plain = compile(unsharded);
-  const usual = replaceShards(setup, () => ({ count: 1, machines: countNodes(plain) }));
-  return usual && deepEqual(compile(usual), config) ? plain : config;
+  const unshardedSetup = config.shards?.count === 1 && replaceShards(setup, () => undefined);
+  if (!unshardedSetup) return config;
+  const unshardedConfig = compile(unshardedSetup);
+  const oneShard = replaceShards(setup, () => ({ count: 1, machines: countNodes(unshardedConfig) }));
+  return oneShard && deepEqual(compile(oneShard), config) ? unshardedConfig : config;
 }
 
 const configs = new Map<Recording, RunConfig | undefined>();
@@ -96,8 +96,8 @@ const matches = new WeakMap<ClusterSetup, Readonly<Record<"exact" | "oneShard", 
 
 function readConfig(recording: Recording): RunConfig | undefined {
   if (!configs.has(recording)) {
-    const checked = checkSetup(recording.setup);
-    configs.set(recording, checked.ok ? normalize(checked.value) : undefined);
+    const checkResult = checkSetup(recording.setup);
+    configs.set(recording, checkResult.ok ? normalize(checkResult.value) : undefined);
   }
   return configs.get(recording);
 }
@@ -107,22 +107,28 @@ function findRecordings(setup: ClusterSetup): readonly Recording[] {
   // Compiling the setups of all databases would block the page.
   const presets = PRESETS.filter((preset) => preset.database === database);
   return recordings.filter(
-    (one) => presets.some(({ name }) => name === one.setup.cluster.preset) && deepEqual(readConfig(one), config),
+    (recording) =>
+      presets.some(({ name }) => name === recording.setup.cluster.preset) && deepEqual(readConfig(recording), config),
   );
 }
 
 function findWithOneShard(setup: ClusterSetup): readonly Recording[] {
   const { count = 1, machines } = configWithoutVectors(setup).shards ?? {};
-  const single = count > 1 && replaceShards(setup, (shards) => ({ ...shards, count: 1, machines }));
-  return single ? findRecordings(single).map((one) => ({ ...one, server: `${one.server}, with one shard` })) : [];
+  const oneShard = count > 1 && replaceShards(setup, (shards) => ({ ...shards, count: 1, machines }));
+  return oneShard
+    ? findRecordings(oneShard).map((recording) => ({
+        ...recording,
+        server: `${recording.server}, with one shard`,
+      }))
+    : [];
 }
 
 /** The real runs of this failure with this setup, however it is spelled, or else with one shard on the same nodes. */
 export function listRecordedRuns(setup: ClusterSetup, failure: FailureId): readonly RecordedRun[] {
-  const known = matches.get(setup) ?? { exact: findRecordings(setup), oneShard: findWithOneShard(setup) };
-  matches.set(setup, known);
-  const found = known.exact.some(({ failures }) => failure in failures) ? known.exact : known.oneShard;
-  return found.flatMap(({ server, busyMachine, fixed, failures }) =>
+  const matched = matches.get(setup) ?? { exact: findRecordings(setup), oneShard: findWithOneShard(setup) };
+  matches.set(setup, matched);
+  const bestMatches = matched.exact.some(({ failures }) => failure in failures) ? matched.exact : matched.oneShard;
+  return bestMatches.flatMap(({ server, busyMachine, fixed, failures }) =>
     runsSchema.parse(Reflect.get(failures, failure) ?? []).map(([recovery, outageSeconds, lost, searches]) => ({
       server,
       busyMachine,
@@ -138,8 +144,9 @@ export function listRecordedRuns(setup: ClusterSetup, failure: FailureId): reado
 /** One sentence for each version of the server that was recorded. */
 export function describeRecordedRuns(setup: ClusterSetup, { worst, lostWrites }: CellResult): readonly string[] {
   return groupBy(listRecordedRuns(setup, worst.failure), ({ server }) => server).map((runs) => {
-    const busy = runs.filter(({ busyMachine }) => busyMachine).length;
-    const load = busy === 0 ? "" : `${busy < runs.length ? `, ${busy} of them` : ""} on a busy machine`;
+    const busyRunCount = runs.filter(({ busyMachine }) => busyMachine).length;
+    const load =
+      busyRunCount === 0 ? "" : `${busyRunCount < runs.length ? `, ${busyRunCount} of them` : ""} on a busy machine`;
     const miss = lostWrites.max === 0 && runs.some(({ lost }) => lost > 0) ? " The simulation misses that loss." : "";
     return `On real servers (${runs[0].server}, ${plural(runs.length, "run")}${load}), ${describeRuns(runs)}.${miss}`;
   });

@@ -21,8 +21,8 @@ function planCells(table: DrillTable): readonly PlannedCell[] {
   return (table.columns[0]?.cells ?? []).flatMap((_, row) =>
     table.columns.map((cluster, column) => {
       const cell = present(cluster.cells[row], "a cell for each failure");
-      const bySeed = Array.from({ length: table.seeds }, (_seed, at) =>
-        listCellTasks(cluster, cell, at + 1).map((task) => ({ task })),
+      const bySeed = Array.from({ length: table.seeds }, (_seed, index) =>
+        listCellTasks(cluster, cell, index + 1).map((task) => ({ task })),
       );
       return { column, row, bySeed };
     }),
@@ -31,23 +31,23 @@ function planCells(table: DrillTable): readonly PlannedCell[] {
 
 /** A seed counts only once all its runs have finished. */
 function updateCell(cell: DrillCell, { bySeed }: PlannedCell): DrillCell {
-  const finished = bySeed
+  const finishedTrials = bySeed
     .filter((runs) => runs.every(({ trial }) => trial !== undefined))
     .map((runs) => runs.flatMap(({ trial }) => trial ?? []));
-  if (finished.length === 0) return cell;
+  if (finishedTrials.length === 0) return cell;
   return {
     id: cell.id,
-    status: finished.length === bySeed.length ? "complete" : "partial",
-    result: summarizeCell(finished),
+    status: finishedTrials.length === bySeed.length ? "complete" : "partial",
+    result: summarizeCell(finishedTrials),
   };
 }
 
-function recordRun(table: DrillTable, planned: PlannedCell): DrillTable {
-  const column = present(table.columns[planned.column], "the cell's column");
-  const cells = column.cells.map((cell, row) => (row === planned.row ? updateCell(cell, planned) : cell));
+function recordRun(table: DrillTable, plannedCell: PlannedCell): DrillTable {
+  const column = present(table.columns[plannedCell.column], "the cell's column");
+  const cells = column.cells.map((cell, row) => (row === plannedCell.row ? updateCell(cell, plannedCell) : cell));
   return {
     ...table,
-    columns: table.columns.with(planned.column, { ...column, cells }),
+    columns: table.columns.with(plannedCell.column, { ...column, cells }),
     finishedRuns: table.finishedRuns + 1,
   };
 }

@@ -87,8 +87,8 @@ export class ScriptedRun {
     const compiled = compileScenario({ ...this.#file, actions: this.#actions }, { until: after(this.#now, micros(1)) });
     if (!compiled.ok) throw new Error(`The drill wrote an invalid scenario: ${compiled.problem}`);
     const { commands } = compiled.value;
-    for (let next = this.run.commands.length; next < commands.length; next += 1)
-      this.run.take(present(commands[next], "a command"));
+    for (let index = this.run.commands.length; index < commands.length; index += 1)
+      this.run.take(present(commands[index], "a command"));
   }
 
   /** The scenario file of the run so far. */

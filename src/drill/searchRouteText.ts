@@ -27,26 +27,26 @@ function describeTarget({ cluster, shards, workload }: RunConfig): string {
   const policy = effectiveReadPolicy(cluster);
   const scope = shards === undefined ? "" : " of each shard";
   if (onlyLeaderAnswers(policy)) return `Searches go to ${SEARCH_TARGETS[policy]}${scope}.`;
-  const unsharded = rotatesAllRequests(cluster) ? "roundRobin" : workload.loadBalancing;
-  const route = ROUTES[shards?.routing ?? unsharded ?? "nearest"];
+  const unshardedRouting = rotatesAllRequests(cluster) ? "roundRobin" : workload.loadBalancing;
+  const route = ROUTES[shards?.routing ?? unshardedRouting ?? "nearest"];
   const exception = cluster.controller?.announcesDown ? ", unless it was declared down" : "";
-  const forwarding = forwardsSearches(cluster)
+  const forwardingText = forwardsSearches(cluster)
     ? " That replica forwards each to a random replica that it believes alive."
     : "";
-  const target = `Searches go to ${route}${scope}${exception}.${forwarding}`;
+  const target = `Searches go to ${route}${scope}${exception}.${forwardingText}`;
   if (waitsForR(cluster))
     return cluster.readQuorum === 1 ? target : `${target} An answer needs ${cluster.readQuorum} replicas.`;
   return policy === "any" ? target : `${target} An answer needs ${SEARCH_TARGETS[policy]}.`;
 }
 
 function describeRepeats({ cluster, workload: { askAgainAfter, clientTimeout, retries = 0 } }: RunConfig): string {
-  const hedges =
+  const doesHedge =
     anyMayAnswer(cluster) && cluster.replicaCount > 1 && askAgainAfter > 0 && askAgainAfter < clientTimeout;
-  const hedging = hedges
+  const hedgingText = doesHedge
     ? `A slow search also goes to another replica after ${toMillis(askAgainAfter)} ms (hedging).`
     : "A slow search is not sent to a second replica (no hedging).";
-  const retrying = retries === 0 ? "is not retried" : `is retried up to ${plural(retries, "time")}`;
-  return `${hedging} It times out after ${toSeconds(clientTimeout)} s, and ${retrying}.`;
+  const retryText = retries === 0 ? "is not retried" : `is retried up to ${plural(retries, "time")}`;
+  return `${hedgingText} It times out after ${toSeconds(clientTimeout)} s, and ${retryText}.`;
 }
 
 export function describeSearchRoute(config: RunConfig): readonly string[] {

@@ -30,9 +30,9 @@ function planStep(config: RunConfig, step: LossStep, roles: readonly MemberRole[
   };
   switch (step.kind) {
     case "partition": {
-      const [first = "", ...others] = step.members;
-      const client = findClientBeside(config, first);
-      const phrase = `isolate ${describe(first)} with ${formatList([...others, `the client ${client}`])}`;
+      const [firstMember = "", ...otherMembers] = step.members;
+      const client = findClientBeside(config, firstMember);
+      const phrase = `isolate ${describe(firstMember)} with ${formatList([...otherMembers, `the client ${client}`])}`;
       return { action: createIsolation(config, step.members, client), phrase };
     }
     case "heal":
@@ -68,10 +68,10 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const faults = steps.map((step) => {
     if (step.kind === "restart" || step.kind === "wipe") awaitRestart(step.member);
     if (step.kind === "crash") readyAt.set(step.member, after(script.now, restartTimeOf(config.cluster)));
-    const before = readRoles();
-    const { action, phrase } = planStep(config, step, before);
+    const previousRoles = readRoles();
+    const { action, phrase } = planStep(config, step, previousRoles);
     const leavesLeader =
-      step.kind === "crash" && before.some(({ member, role }) => role === "leader" && member !== step.member);
+      step.kind === "crash" && previousRoles.some(({ member, role }) => role === "leader" && member !== step.member);
     script.act(action);
     script.wait(leavesLeader ? earlier(interval, chooseAbsenceWithinLag(config)) : interval);
     return phrase;
@@ -81,8 +81,8 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const { crashed, isolated } = findOpenFaults(steps);
   if (isolated.length > 0) script.act({ do: "heal" });
   // The member that has missed the most returns first, and has time to be elected before the others return.
-  for (const [at, member] of crashed.entries()) {
-    if (at > 0) script.wait(interval);
+  for (const [index, member] of crashed.entries()) {
+    if (index > 0) script.wait(interval);
     awaitRestart(member);
     script.act({ do: "restart", ...aimAt(config, member) });
   }

@@ -23,7 +23,7 @@ import { encodeEveryOption, listOptions } from "./setupOfConfig.ts";
 
 const SECTIONS = ["cluster", "shards", "network", "workload"] as const;
 /** The size of a cluster is stated separately, nested options count one by one, and the drill brings its own data. */
-const UNLISTED =
+const UNLISTED_OPTIONS =
   /^(cluster\.(replicas|regions|leader|settings|controller|leaderless|metadata|rules)|shards\.(count|zones)|workload\.dataset)$/;
 const MAX_VALUE_LENGTH = 30;
 
@@ -35,9 +35,9 @@ export function configWithoutVectors(setup: ClusterSetup): RunConfig {
 /** The preset that the setup names, even if it overrides some options, or else the preset on which it is based. */
 export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
   const config = configWithoutVectors(setup);
-  const named = findAppliedPreset(setup);
-  return named
-    ? selectVariant(named, readSettings(named.database.settings.groups, config))
+  const appliedPreset = findAppliedPreset(setup);
+  return appliedPreset
+    ? selectVariant(appliedPreset, readSettings(appliedPreset.database.settings.groups, config))
     : findMatchingPreset(config);
 }
 
@@ -48,9 +48,9 @@ export function readEnteredSettings(setup: ClusterSetup): SettingValues {
 
 function formatOptionValue(value: unknown): string {
   if (typeof value !== "object" || value === null) return `${value ?? "default"}`;
-  if (Array.isArray(value) && value.every((one) => typeof one === "string")) return value.join("–");
+  if (Array.isArray(value) && value.every((element) => typeof element === "string")) return value.join("–");
   return Object.entries(value)
-    .map(([key, inner]) => `${key} ${formatOptionValue(inner)}`)
+    .map(([key, innerValue]) => `${key} ${formatOptionValue(innerValue)}`)
     .join(" ");
 }
 
@@ -64,22 +64,26 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
   const groups = (preset?.database.settings.groups ?? []).filter(
     (group) =>
       clusters.every(({ config }) => describesExactly(group, config)) &&
-      !listRows(group).some(({ options }) => options.some((path) => UNLISTED.test(path))),
+      !listRows(group).some(({ options }) => options.some((path) => UNLISTED_OPTIONS.test(path))),
   );
-  const covered: readonly string[] = clusters.flatMap(({ config }) =>
+  const coveredOptions: readonly string[] = clusters.flatMap(({ config }) =>
     groups.flatMap((group) => listMappedOptions(group, config)),
   );
   const paths = clusters
     .flatMap(({ file }) =>
       SECTIONS.flatMap((section) => listOptions(section === "shards" ? expandPreset(file) : file, section)),
     )
-    .filter((path) => !UNLISTED.test(path) && !covered.includes(path));
+    .filter((path) => !UNLISTED_OPTIONS.test(path) && !coveredOptions.includes(path));
   return clusters.map(({ setup, config, entered }) => {
-    const all = { ...setup, ...encodeEveryOption(config, undefined), workload: workloadCodec.write(config.workload) };
+    const allOptions = {
+      ...setup,
+      ...encodeEveryOption(config, undefined),
+      workload: workloadCodec.write(config.workload),
+    };
     // An option of shards does not tell a sharded cluster from one without shards.
     const options = paths
       .filter((path) => config.shards !== undefined || !path.startsWith("shards."))
-      .map((path) => [path, formatOptionValue(readOption(all, path) ?? readOption(setup, path))]);
+      .map((path) => [path, formatOptionValue(readOption(allOptions, path) ?? readOption(setup, path))]);
     return { ...readSettings(groups, config, entered), ...Object.fromEntries(options) };
   });
 }
@@ -89,12 +93,12 @@ export function findChanges(setup: ClusterSetup): SettingValues {
   const preset = presetOfSetup(setup);
   const { cluster, shards } = configWithoutVectors(setup);
   const system = preset ? { preset: preset.name } : { mode: setup.cluster?.mode, controller: cluster.controller && {} };
-  const usual = {
+  const defaultSetup = {
     cluster: { ...system, replicas: cluster.replicaCount },
     shards: shards && { machines: shards.machines },
   };
-  const [own = {}, before = {}] = readComparable([setup, usual], preset);
-  return pickChanged(own, before);
+  const [ownValues = {}, defaultValues = {}] = readComparable([setup, defaultSetup], preset);
+  return pickChanged(ownValues, defaultValues);
 }
 
 /** An option's name without its sections, such as "failoverAfter". A database's setting stays as it is. */
@@ -114,14 +118,17 @@ export function formatChanges(values: SettingValues, preset: Preset | undefined)
     .join(", ");
 }
 
-/** Sentences on how `setup` differs from the clusters in `all` that have its database, and from its defaults. */
-export function describeSetup(setup: ClusterSetup, all: readonly ClusterSetup[]): readonly string[] {
+/** Sentences on how `setup` differs from the clusters in `allSetups` that have its database, and from its defaults. */
+export function describeSetup(setup: ClusterSetup, allSetups: readonly ClusterSetup[]): readonly string[] {
   const preset = presetOfSetup(setup);
-  const peers = all.filter((other) => presetOfSetup(other)?.database === preset?.database);
-  const [own = {}, ...others] = readComparable([setup, ...peers], preset);
+  const peers = allSetups.filter((otherSetup) => presetOfSetup(otherSetup)?.database === preset?.database);
+  const [ownValues = {}, ...peerValues] = readComparable([setup, ...peers], preset);
   // A setting that has no effect in another cluster, such as strict mode without synchronous mode, is not compared.
-  const differs = (name: string): boolean => others.some((other) => name in other && other[name] !== own[name]);
-  const distinct = formatChanges(Object.fromEntries(Object.entries(own).filter(([name]) => differs(name))), preset);
+  const differs = (name: string): boolean => peerValues.some((peer) => name in peer && peer[name] !== ownValues[name]);
+  const distinct = formatChanges(
+    Object.fromEntries(Object.entries(ownValues).filter(([name]) => differs(name))),
+    preset,
+  );
   const changed = formatChanges(
     Object.fromEntries(Object.entries(findChanges(setup)).filter(([name]) => !differs(name))),
     preset,

@@ -30,18 +30,18 @@ function copyPlain<Value extends object>(value: Value): Value {
 }
 
 /** True if both configurations have the same settings. An option that is `undefined` counts as omitted. */
-export function hasSameSettings(one: RunConfig, other: RunConfig): boolean {
+export function hasSameSettings(base: RunConfig, otherConfig: RunConfig): boolean {
   const encode = (config: RunConfig): ClusterSetup => copyPlain(setupOfScenario(encodeRunConfig(config)));
-  return deepEqual(encode(one), encode(other));
+  return deepEqual(encode(base), encode(otherConfig));
 }
 
 export function listOptions(setup: ClusterSetup, section: keyof ClusterSetup): readonly string[] {
   return Object.entries(setup[section] ?? {})
     .flatMap(([key, value]) => {
-      const inner = NESTED_OPTIONS.includes(key)
+      const innerPaths = NESTED_OPTIONS.includes(key)
         ? Object.keys(value ?? {}).map((name) => `${section}.${key}.${name}`)
         : [];
-      return [...inner, `${section}.${key}`];
+      return [...innerPaths, `${section}.${key}`];
     })
     .filter((path) => !ALWAYS_WRITTEN.includes(path));
 }
@@ -49,30 +49,32 @@ export function listOptions(setup: ClusterSetup, section: keyof ClusterSetup): r
 /** Defaults depend on the preset and on other options, so each option is tried instead of looked up. */
 function omitRedundant(setup: ClusterSetup, paths: readonly string[]): ClusterSetup {
   const config = configOfSetup(setup);
-  return paths.reduce((kept, path) => {
-    const shorter = withOption(kept, path, undefined);
-    return hasSameSettings(configOfSetup(shorter), config) ? shorter : kept;
+  return paths.reduce((remaining, path) => {
+    const shorter = withOption(remaining, path, undefined);
+    return hasSameSettings(configOfSetup(shorter), config) ? shorter : remaining;
   }, setup);
 }
 
 /** Writes default values too, so that they override a preset. */
 export function encodeEveryOption(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
   const { cluster, shards } = encodeRunConfig(config);
-  const all = { ...clusterCodec.write(config.cluster), ...cluster };
+  const allOptions = { ...clusterCodec.write(config.cluster), ...cluster };
   const { zones = [], machines = 0 } = config.shards ?? {};
   const hasEvenZones = zones.length > 0 && deepEqual(zones, spreadOverZones(replicaIds(machines), zones.length));
   const controller =
-    all.controller && preset
-      ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS.values, ...copyPlain(all.controller) }
-      : all.controller;
+    allOptions.controller && preset
+      ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS.values, ...copyPlain(allOptions.controller) }
+      : allOptions.controller;
   const waits = preset && { predecessorTimeout: "0s", fetchGrace: "0s" };
   const leaderless = preset &&
     !hasLeader(config.cluster) && {
-      leaderless: { ...NEUTRAL_LEADERLESS_OPTIONS.values, ...copyPlain(all.leaderless ?? {}) },
-      metadata: all.metadata ? { ...NEUTRAL_METADATA_OPTIONS.values, ...copyPlain(all.metadata) } : { enabled: false },
+      leaderless: { ...NEUTRAL_LEADERLESS_OPTIONS.values, ...copyPlain(allOptions.leaderless ?? {}) },
+      metadata: allOptions.metadata
+        ? { ...NEUTRAL_METADATA_OPTIONS.values, ...copyPlain(allOptions.metadata) }
+        : { enabled: false },
     };
   return copyPlain({
-    cluster: { preset, ...waits, ...copyPlain(all), ...leaderless, rules: config.cluster.rules, controller },
+    cluster: { preset, ...waits, ...copyPlain(allOptions), ...leaderless, rules: config.cluster.rules, controller },
     shards: shards && {
       ...(preset && NEUTRAL_SHARD_OPTIONS.values),
       ...copyPlain(shards),
@@ -86,13 +88,15 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
  * as when the preset rebuilds lost replicas and the cluster never does.
  */
 export function encodeTopology(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
-  const plain = encodeEveryOption(config, undefined);
-  const named = encodeEveryOption(config, preset);
-  const wanted = configOfSetup(plain);
-  const whole = hasSameSettings({ ...configOfSetup(named), workload: wanted.workload }, wanted) ? named : plain;
+  const withoutPreset = encodeEveryOption(config, undefined);
+  const withPreset = encodeEveryOption(config, preset);
+  const wantedConfig = configOfSetup(withoutPreset);
+  const fullSetup = hasSameSettings({ ...configOfSetup(withPreset), workload: wantedConfig.workload }, wantedConfig)
+    ? withPreset
+    : withoutPreset;
   const { network } = encodeRunConfig(config);
   return {
-    ...omitRedundant(whole, [...listOptions(whole, "cluster"), ...listOptions(whole, "shards")]),
+    ...omitRedundant(fullSetup, [...listOptions(fullSetup, "cluster"), ...listOptions(fullSetup, "shards")]),
     ...(network && { network: copyPlain(network) }),
   };
 }
@@ -100,13 +104,13 @@ export function encodeTopology(config: RunConfig, preset: PresetName | undefined
 export function setupOfConfig(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
   const topology = encodeTopology(config, preset);
   const neutral = config.shards === undefined && findAppliedPreset(topology)?.workload && NEUTRAL_WORKLOAD_OPTIONS;
-  const whole = { ...topology, workload: { ...neutral, ...copyPlain(encodeRunConfig(config).workload ?? {}) } };
-  return omitRedundant(whole, [...listOptions(whole, "workload"), "workload"]);
+  const fullSetup = { ...topology, workload: { ...neutral, ...copyPlain(encodeRunConfig(config).workload ?? {}) } };
+  return omitRedundant(fullSetup, [...listOptions(fullSetup, "workload"), "workload"]);
 }
 
 /** The configuration after the commands up to `at`. Commands for a single shard do not count. */
 export function configAt({ config, commands }: RunInputs, at: Micros): RunConfig {
   return commands
-    .filter((timed) => timed.at <= at && timed.shard === undefined)
-    .reduce((before, { command }) => configAfterCommand(before, command), config);
+    .filter((timedCommand) => timedCommand.at <= at && timedCommand.shard === undefined)
+    .reduce((previous, { command }) => configAfterCommand(previous, command), config);
 }

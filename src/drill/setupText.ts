@@ -23,10 +23,10 @@ export function nameSystem(setup: ClusterSetup): string {
 
 /** Such as "PostgreSQL with Patroni, ttl=40". The network, the workload and the controller's zone are not in the name. */
 export function nameSetup(setup: ClusterSetup): string {
-  const own = Object.entries(findChanges(setup)).filter(([name]) => !/^(network|workload)\.|\.region$/.test(name));
+  const options = Object.entries(findChanges(setup)).filter(([name]) => !/^(network|workload)\.|\.region$/.test(name));
   const preset = presetOfSetup(setup);
-  if (own.length === 0 || preset === undefined) return nameSystem(setup);
-  const changes = formatChanges(Object.fromEntries(own), preset);
+  if (options.length === 0 || preset === undefined) return nameSystem(setup);
+  const changes = formatChanges(Object.fromEntries(options), preset);
   return `${nameSystem(setup)}, ${changes.length > MAX_CHANGES_IN_NAME_LENGTH ? "modified" : changes}`;
 }
 
@@ -41,24 +41,24 @@ export function describeSetupSize(setup: ClusterSetup): string {
   const [nodes, shardCount] = [countNodes(config), shards?.count ?? 1];
   const isPartly = shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < nodes;
   const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;
-  const copies = plural(cluster.replicaCount, "copy", "copies");
-  const data = shardCount === 1 ? `${copies} of the data` : `${shardCount} shards with ${copies} each`;
+  const replicasText = plural(cluster.replicaCount, "copy", "copies");
+  const data = shardCount === 1 ? `${replicasText} of the data` : `${shardCount} shards with ${replicasText} each`;
   const hasOneShard = shardCount === 1 && (shards ?? presetOfSetup(setup)?.database.settings.countShards) !== undefined;
-  return `${plural(nodes, "node")}${zones}, ${hasOneShard ? `1 shard with ${copies}` : data}`;
+  return `${plural(nodes, "node")}${zones}, ${hasOneShard ? `1 shard with ${replicasText}` : data}`;
 }
 
-/** Returns `wanted`, with a number added if that name is taken. */
-export function chooseDistinctName(wanted: string, taken: readonly string[]): string {
-  let name = wanted;
-  for (let number = 2; taken.includes(name); number += 1) name = `${wanted} (${number})`;
+/** Returns `preferredName`, with a number added if that name is taken. */
+export function chooseDistinctName(preferredName: string, usedNames: readonly string[]): string {
+  let name = preferredName;
+  for (let suffix = 2; usedNames.includes(name); suffix += 1) name = `${preferredName} (${suffix})`;
   return name;
 }
 
 /** Gives each setup its default name, with a number if several would have the same. */
 export function nameClusters(setups: readonly ClusterSetup[]): readonly DrillCluster[] {
-  const named = setups.map((setup) => ({ name: nameSetup(setup), setup }));
-  return named.map((cluster) => {
-    const namesakes = named.filter(({ name }) => name === cluster.name);
+  const namedSetups = setups.map((setup) => ({ name: nameSetup(setup), setup }));
+  return namedSetups.map((cluster) => {
+    const namesakes = namedSetups.filter(({ name }) => name === cluster.name);
     return namesakes.length === 1
       ? cluster
       : { ...cluster, name: `${cluster.name} (${namesakes.indexOf(cluster) + 1})` };

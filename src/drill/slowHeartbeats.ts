@@ -27,8 +27,8 @@ function readTimingSettings(setup: ClusterSetup): readonly unknown[] {
 
 /** True only for OpenSearch's defaults. With a third replica, or with other presets, an outage can change by 0.1 s. */
 export function ignoresHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {
-  const usual = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
-  return !FAILURES[failure].dependsOnHeartbeats && deepEqual(readTimingSettings(setup), usual);
+  const defaultTimings = readTimingSettings({ cluster: { preset: "opensearch" }, shards: {} });
+  return !FAILURES[failure].dependsOnHeartbeats && deepEqual(readTimingSettings(setup), defaultTimings);
 }
 
 export function shouldSlowHeartbeats(setup: ClusterSetup, failure: FailureId): boolean {

@@ -33,7 +33,7 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
   const { run, config } = script;
   const { state } = present(run.clusters[0], "the first shard");
   let [pingedAt, isDeposed] = [ZERO, false];
-  let first: ReplicaId | undefined;
+  let initialLeader: ReplicaId | undefined;
   addObserver(state, {
     sent: ({ from, to, sentAt }) => {
       if (to === CONTROLLER && from === liveLeader(state)?.id) pingedAt = sentAt;
@@ -43,7 +43,7 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
       if (event.source !== "replica") return;
       const { kind } = event.fact;
       if (target === "controller") isDeposed ||= kind === "steppedDown";
-      else isDeposed ||= event.replicaId !== first && (kind === "becameLeader" || kind === "electionStarted");
+      else isDeposed ||= event.replicaId !== initialLeader && (kind === "becameLeader" || kind === "electionStarted");
     },
   });
   script.wait(chooseFaultTime(config));
@@ -51,11 +51,11 @@ function deposesLeader({ setup, target }: StallTask, length: Micros): boolean {
   script.wait(later(ZERO, micros(Math.round(pingedAt + WORST_PHASE * pingInterval - script.now))));
   const leader = listRoles(run)[0]?.find(({ role }) => role === "leader");
   if (leader === undefined) return true;
-  [first, isDeposed] = [liveLeader(state)?.id, false];
-  const aim = aimAt(config, leader.member);
-  script.act(target === "leader" ? { do: "pause", ...aim } : { do: "pauseController" });
+  [initialLeader, isDeposed] = [liveLeader(state)?.id, false];
+  const targetFields = aimAt(config, leader.member);
+  script.act(target === "leader" ? { do: "pause", ...targetFields } : { do: "pauseController" });
   script.wait(length);
-  script.act(target === "leader" ? { do: "resume", ...aim } : { do: "resumeController" });
+  script.act(target === "leader" ? { do: "resume", ...targetFields } : { do: "resumeController" });
   script.wait(chooseSettlingTime(config));
   return isDeposed;
 }

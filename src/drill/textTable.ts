@@ -37,15 +37,19 @@ function listPhrases(side: Side, cell: DrillCell, column: DrillColumn): readonly
     ...(status === "partial" ? ["provisional"] : []),
     ...(warnings.length === 0 ? [] : [warnings.join(" ")]),
   ].map((text) => ({ text }));
-  const real = listRealFindings(column, id)
+  const realFindings = listRealFindings(column, id)
     .filter((finding) => finding.side === side.toLowerCase())
     .map((finding) => ({ text: finding.text, isLoss: isRealDamage(finding) }));
   if (side === "Searches")
-    return [{ text: formatSearches(result), isLoss: describeSearches(result).tone === "loss" }, ...real, ...remarks];
+    return [
+      { text: formatSearches(result), isLoss: describeSearches(result).tone === "loss" },
+      ...realFindings,
+      ...remarks,
+    ];
   return [
     { text: main },
     ...[lost ?? [], gone ?? []].flat().map((text) => ({ text, isLoss: true })),
-    ...real,
+    ...realFindings,
     ...remarks,
   ];
 }

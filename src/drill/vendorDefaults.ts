@@ -31,8 +31,8 @@ function keepNodes(setup: ClusterSetup, config: RunConfig, risks: readonly Risky
   if (nodes === undefined || config.shards || setup.cluster?.settings?.[NODES.name] !== undefined) return [];
   const { regions } = config.cluster;
   if (regions.length === 0) return [{ key: NODES.name, value: nodes }];
-  const zones = spreadOverZones(replicaIds(nodes), regions.length).map(({ machines }, at) => [
-    regions[at]?.name,
+  const zones = spreadOverZones(replicaIds(nodes), regions.length).map(({ machines }, index) => [
+    regions[index]?.name,
     machines.map(machineName),
   ]);
   return [
@@ -49,15 +49,18 @@ export function compareWithDefaults(setup: ClusterSetup): DefaultsComparison {
   const texts = risks.flatMap(({ text }) => text ?? []);
   if (texts.length === 0) return { sentences: [], settings: [] };
   const sentences = [`This cluster is safer than a default installation, which ${formatList(texts)}.`];
-  const own = risks.flatMap(({ settings = {} }) => Object.entries(settings).map(([key, value]) => ({ key, value })));
-  if (own.length === 0) return { sentences, settings: [] };
+  const riskSettings = risks.flatMap(({ settings = {} }) =>
+    Object.entries(settings).map(([key, value]) => ({ key, value })),
+  );
+  if (riskSettings.length === 0) return { sentences, settings: [] };
 
   // An exported run does not name its preset, which the database's settings need.
-  const named = setup.cluster?.preset ? own : [{ key: "cluster.preset", value: preset?.name }, ...own];
+  const settingsWithPreset = setup.cluster?.preset
+    ? riskSettings
+    : [{ key: "cluster.preset", value: preset?.name }, ...riskSettings];
   const removals = LAYOUT_OPTIONS.flatMap((key) => (readOption(setup, key) === undefined ? [] : { key, value: null }));
-  const attempts = [[...keepNodes(setup, config, risks), ...named], named].flatMap((some) => [
-    some,
-    [...some, ...removals],
-  ]);
+  const attempts = [[...keepNodes(setup, config, risks), ...settingsWithPreset], settingsWithPreset].flatMap(
+    (attemptSettings) => [attemptSettings, [...attemptSettings, ...removals]],
+  );
   return { sentences, settings: attempts.find((settings) => applyChange(setup, { settings })) ?? [] };
 }

@@ -20,14 +20,15 @@ const WRITE_HARMS: readonly Measure[] = [
 ];
 
 function chooseMeasure(results: readonly KnownResult[]): Measure | undefined {
-  if (!areSearchesWorse(...results)) return WRITE_HARMS.find((measure) => results.some((one) => measure(one) > 0));
-  const [worst] = results.flatMap(({ searches }) => listFindings(searches)).sort(compareFindings);
+  if (!areSearchesWorse(...results))
+    return WRITE_HARMS.find((measure) => results.some((result) => measure(result) > 0));
+  const [worstFinding] = results.flatMap(({ searches }) => listFindings(searches)).sort(compareFindings);
   return ({ searches }) => {
-    const same = listFindings(searches).find(
-      ({ finding, grade }) => finding === worst?.finding && grade === worst.grade,
+    const matchingFinding = listFindings(searches).find(
+      ({ finding, grade }) => finding === worstFinding?.finding && grade === worstFinding.grade,
     );
     // Endless findings have no weight.
-    return same === undefined ? 0 : same.weight || 1 + searches.missingShare;
+    return matchingFinding === undefined ? 0 : matchingFinding.weight || 1 + searches.missingShare;
   };
 }
 

@@ -7,18 +7,18 @@ import { RpcConnection } from "./rpcConnection.ts";
 import { launchWorker } from "./workerLauncher.ts";
 
 /** Copies each imported vector table that the runs use, for transfer to the worker. */
-function copyImportedTables(order: ComparisonRequest): readonly LoadedTable[] {
-  const runs = order.kind === "runs" ? order.runs.map(({ inputs }) => inputs) : [order.inputs];
-  const loaded = runs.map(({ config }) => config.workload.dataset).filter(isImportedDataset);
-  const byDigest = new Map(loaded.map((data) => [data.digest, data]));
+function copyImportedTables(request: ComparisonRequest): readonly LoadedTable[] {
+  const runs = request.kind === "runs" ? request.runs.map(({ inputs }) => inputs) : [request.inputs];
+  const importedDatasets = runs.map(({ config }) => config.workload.dataset).filter(isImportedDataset);
+  const byDigest = new Map(importedDatasets.map((data) => [data.digest, data]));
   return [...byDigest.values()].map(copyOfTable);
 }
 
 /** Starts the comparison in a dedicated worker. */
-export function openComparison(order: ComparisonRequest): RunComparison {
-  const tables = copyImportedTables(order);
+export function openComparison(request: ComparisonRequest): RunComparison {
+  const tables = copyImportedTables(request);
   const { port1: localPort, port2: service } = new MessageChannel();
-  const start: CompareStart = { service, order, tables };
+  const start: CompareStart = { service, order: request, tables };
   const transferables = [service, ...tables.map(({ vectors }) => vectors.buffer)];
   const worker = launchWorker("compare", { part: "comparison", start }, transferables, (reason) =>
     connection.end("broken", reason),

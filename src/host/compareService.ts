@@ -34,12 +34,12 @@ export interface CompareApi {
   pictures(at: Micros, motion: ComparisonPlayback): Promise<PerColumn<Frame>>;
 }
 
-export function createCompareApi(order: ComparisonRequest, clock: RealClock = systemClock): CompareApi {
-  const comparer = new RunComparer(order, datasetByName);
+export function createCompareApi(request: ComparisonRequest, clock: RealClock = systemClock): CompareApi {
+  const comparer = new RunComparer(request, datasetByName);
   return {
     advance: async () => {
-      const until = clock.now() + SLICE_MS;
-      comparer.advance(() => clock.now() >= until);
+      const deadline = clock.now() + SLICE_MS;
+      comparer.advance(() => clock.now() >= deadline);
       return { share: comparer.share, result: comparer.result };
     },
     choose: async (columns) => comparer.choose(columns),

@@ -32,7 +32,7 @@ export function createFileReader(connect: Connect): ReadFileInWorker {
   return (file, name, choices, onProgress) => {
     const connection = connect("reading stopped");
     const cancel = (): void => connection.end("closed", "it was cancelled");
-    const report = proxy((share: number) => (connection.ended === undefined ? onProgress(share) : undefined));
+    const report = proxy((fraction: number) => (connection.ended === undefined ? onProgress(fraction) : undefined));
     const result = connection
       .call((api) => api.read(file, name, choices, report))
       .catch((error: unknown) => unreadableFileResult(name, error))
@@ -47,14 +47,14 @@ export function createEmbeddingService(connect: Connect): EmbeddingService {
   let idleTimer: ReturnType<typeof setTimeout> | undefined;
   let hasFailed = false;
   const cancel = (): void => connection?.end("closed", "it was cancelled.");
-  const call = async <Result>(ask: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
+  const call = async <Result>(invoke: (api: FileReaderApi) => Promise<Result>): Promise<Result> => {
     clearTimeout(idleTimer);
     if (connection === undefined || connection.ended !== undefined) {
       connection = connect("Embedding stopped");
       hasFailed = false;
     }
     try {
-      return await connection.call(ask);
+      return await connection.call(invoke);
     } catch (error) {
       hasFailed ||= error instanceof Error && error.name === MODEL_START_ERROR_NAME;
       throw error;

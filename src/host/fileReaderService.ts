@@ -27,8 +27,8 @@ export function createFileReaderApi(pageUrl: string): FileReaderApi {
   return {
     ...embedding,
     embedFile: async (...request) => {
-      const embedded = await embedding.embedFile(...request);
-      return transfer(embedded, [embedded.table.vectors.buffer]);
+      const embeddedFile = await embedding.embedFile(...request);
+      return transfer(embeddedFile, [embeddedFile.table.vectors.buffer]);
     },
     read: async (file, name, choices, onProgress) => {
       if (file.size > MAX_FILE_BYTES) throw new Error(`it is larger than ${MAX_FILE_BYTES / 1_000_000_000} GB`);

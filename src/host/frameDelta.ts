@@ -20,66 +20,66 @@ export type FrameDelta = Omit<Frame, RarelyChangedField | "flights"> & {
 };
 
 export class FrameDeltaEncoder {
-  #number = 0;
-  #sent: Frame | undefined;
+  #frameNumber = 0;
+  #lastSentFrame: Frame | undefined;
 
-  /** Encodes `frame`. `known` is the sequence number of the last frame that the main thread received. */
-  news(frame: Frame, known: number): FrameDelta {
-    const before = known === this.#number ? this.#sent : undefined;
-    this.#number += 1;
-    this.#sent = frame;
+  /** Encodes `frame`. `knownFrameNumber` is the sequence number of the last frame that the main thread received. */
+  news(frame: Frame, knownFrameNumber: number): FrameDelta {
+    const baseFrame = knownFrameNumber === this.#frameNumber ? this.#lastSentFrame : undefined;
+    this.#frameNumber += 1;
+    this.#lastSentFrame = frame;
     return {
       ...frame,
-      number: this.#number,
-      flights: encodeFlights(before?.flights ?? [], frame.flights),
-      config: omitIfEqual(before?.config, frame.config),
-      groups: omitIfEqual(before?.groups, frame.groups),
-      cuts: omitIfEqual(before?.cuts, frame.cuts),
-      receipts: omitIfEqual(before?.receipts, frame.receipts),
-      searches: omitIfEqual(before?.searches, frame.searches),
-      verdicts: omitIfEqual(before?.verdicts, frame.verdicts),
-      leaderships: omitIfEqual(before?.leaderships, frame.leaderships),
+      number: this.#frameNumber,
+      flights: encodeFlights(baseFrame?.flights ?? [], frame.flights),
+      config: omitIfEqual(baseFrame?.config, frame.config),
+      groups: omitIfEqual(baseFrame?.groups, frame.groups),
+      cuts: omitIfEqual(baseFrame?.cuts, frame.cuts),
+      receipts: omitIfEqual(baseFrame?.receipts, frame.receipts),
+      searches: omitIfEqual(baseFrame?.searches, frame.searches),
+      verdicts: omitIfEqual(baseFrame?.verdicts, frame.verdicts),
+      leaderships: omitIfEqual(baseFrame?.leaderships, frame.leaderships),
     };
   }
 }
 
-function encodeFlights(before: readonly MessageFrame[], now: readonly MessageFrame[]): FrameDelta["flights"] {
-  const positions = new Map(before.map(({ id }, position) => [id, position]));
-  return now.map((flight) => {
+function encodeFlights(previous: readonly MessageFrame[], current: readonly MessageFrame[]): FrameDelta["flights"] {
+  const positions = new Map(previous.map(({ id }, position) => [id, position]));
+  return current.map((flight) => {
     const position = positions.get(flight.id);
-    return position !== undefined && deepEqual(before[position], flight) ? position : flight;
+    return position !== undefined && deepEqual(previous[position], flight) ? position : flight;
   });
 }
 
-function omitIfEqual<Part>(before: Part | undefined, now: Part): Part | undefined {
-  return before !== undefined && deepEqual(before, now) ? undefined : now;
+function omitIfEqual<Part>(previous: Part | undefined, current: Part): Part | undefined {
+  return previous !== undefined && deepEqual(previous, current) ? undefined : current;
 }
 
 /** Rebuilds full frames. An omitted field keeps its object identity from the previous frame. */
 export class FrameDeltaDecoder {
-  #known = 0;
+  #knownFrameNumber = 0;
   #previous: Frame | undefined;
 
   get known(): number {
-    return this.#known;
+    return this.#knownFrameNumber;
   }
 
-  whole({ number, ...news }: FrameDelta): Frame {
+  whole({ number, ...changes }: FrameDelta): Frame {
     const previous = this.#previous;
     const frame: Frame = {
-      ...news,
-      flights: news.flights.map((flight) =>
+      ...changes,
+      flights: changes.flights.map((flight) =>
         typeof flight === "number" ? present(previous?.flights[flight], "a message in flight") : flight,
       ),
-      config: present(news.config ?? previous?.config, "the configuration"),
-      groups: present(news.groups ?? previous?.groups, "the groups"),
-      cuts: present(news.cuts ?? previous?.cuts, "the cuts"),
-      receipts: present(news.receipts ?? previous?.receipts, "the receipts"),
-      searches: present(news.searches ?? previous?.searches, "the searches"),
-      verdicts: present(news.verdicts ?? previous?.verdicts, "the verdicts"),
-      leaderships: present(news.leaderships ?? previous?.leaderships, "the leaderships"),
+      config: present(changes.config ?? previous?.config, "the configuration"),
+      groups: present(changes.groups ?? previous?.groups, "the groups"),
+      cuts: present(changes.cuts ?? previous?.cuts, "the cuts"),
+      receipts: present(changes.receipts ?? previous?.receipts, "the receipts"),
+      searches: present(changes.searches ?? previous?.searches, "the searches"),
+      verdicts: present(changes.verdicts ?? previous?.verdicts, "the verdicts"),
+      leaderships: present(changes.leaderships ?? previous?.leaderships, "the leaderships"),
     };
-    this.#known = number;
+    this.#knownFrameNumber = number;
     this.#previous = frame;
     return frame;
   }

@@ -78,15 +78,15 @@ async function settleAll<Result>(tasks: readonly Promise<Result>[]): Promise<rea
   return results;
 }
 
-/** Returns the time of the last scripted command, or undefined if none remains after the first `taken` commands. */
-export function findScriptEndTime({ commands }: RunInputs, taken: number): Micros | undefined {
-  const last = commands.findLastIndex((timed) => timed.script === true);
-  return last < taken ? undefined : commands[last]?.at;
+/** Returns the time of the last scripted command, or undefined if none remains after the first `executedCount` commands. */
+export function findScriptEndTime({ commands }: RunInputs, executedCount: number): Micros | undefined {
+  const lastScriptIndex = commands.findLastIndex((timedCommand) => timedCommand.script === true);
+  return lastScriptIndex < executedCount ? undefined : commands[lastScriptIndex]?.at;
 }
 
 /** The search index that a command sets; undefined for other commands. */
-function getRequestedIndex(timed: TimedCommand | undefined): SearchIndexConfig | undefined {
-  return timed?.command.kind === "setSearchIndex" ? timed.command.index : undefined;
+function getRequestedIndex(timedCommand: TimedCommand | undefined): SearchIndexConfig | undefined {
+  return timedCommand?.command.kind === "setSearchIndex" ? timedCommand.command.index : undefined;
 }
 
 async function attributeErrors<Result>(id: ReplicaId, work: Promise<Result>): Promise<Result> {
@@ -111,9 +111,9 @@ export class HostedRun extends ClusterPosition {
   #localRun: Run | undefined;
 
   /** Progress of the index builds that must finish before the run continues. */
-  readonly #indexing = new Map<ReplicaId, IndexProgress>();
+  readonly #indexProgress = new Map<ReplicaId, IndexProgress>();
   /** The upcoming `setSearchIndex` command whose index is being built in advance. */
-  #prepared: TimedCommand | undefined;
+  #preparedCommand: TimedCommand | undefined;
 
   /**
    * Continues a run that was replayed in this thread. Its replicas stay here until {@link handOver}, which every method
@@ -135,21 +135,23 @@ export class HostedRun extends ClusterPosition {
 
   /** Moves the local replicas to the host and stops any others that are running there. */
   async handOver(): Promise<void> {
-    const computed = this.#localRun?.replicas;
-    if (computed === undefined) return;
+    const localReplicas = this.#localRun?.replicas;
+    if (localReplicas === undefined) return;
     this.#localRun = undefined;
     if (this.#scheduling.dropsObserver) this.state.observer = undefined;
-    const leftOver = this.#host.running().filter((id) => !computed.has(id));
+    const leftOver = this.#host.running().filter((id) => !localReplicas.has(id));
     await settleAll(leftOver.map((id) => attributeErrors(id, this.#host.stop(id))));
-    await settleAll([...computed.values()].map((replica) => attributeErrors(replica.id, this.#host.load(replica))));
-    await settleAll([...computed.keys()].map((id) => this.#trackIndexProgress(id)));
+    await settleAll(
+      [...localReplicas.values()].map((replica) => attributeErrors(replica.id, this.#host.load(replica))),
+    );
+    await settleAll([...localReplicas.keys()].map((id) => this.#trackIndexProgress(id)));
   }
 
   /** Makes the run wait for the index of a replica that has just started, if much of it is still to be built. */
   async #trackIndexProgress(id: ReplicaId): Promise<void> {
     if (this.state.config.cluster.searchIndex === undefined) return;
     const progress = await attributeErrors(id, this.#host.look(id, "buildIndex", { budget: 0, ahead: undefined }));
-    if (isFarBehind(progress)) this.#indexing.set(id, progress);
+    if (isFarBehind(progress)) this.#indexProgress.set(id, progress);
   }
 
   /** Returns the run's inputs, including future commands, and the time it has reached. */
@@ -162,31 +164,31 @@ export class HostedRun extends ClusterPosition {
     return findScriptEndTime(this.#inputs, this.commands.length);
   }
 
-  get #next(): TimedCommand | undefined {
+  get #nextCommand(): TimedCommand | undefined {
     return this.#inputs.commands[this.commands.length];
   }
 
   /**
-   * Advances to `until`, applying commands due at or before it. Stops early at a window boundary if `shouldStop`
-   * returns true. Returns whether it reached `until`.
+   * Advances to `endTime`, applying commands due at or before it. Stops early at a window boundary if `shouldStop`
+   * returns true. Returns whether it reached `endTime`.
    */
-  async advance(until: Micros, shouldStop: () => boolean = () => false): Promise<boolean> {
-    if (until < this.#barrier) return true;
+  async advance(endTime: Micros, shouldStop: () => boolean = () => false): Promise<boolean> {
+    if (endTime < this.#barrier) return true;
     await this.handOver();
     for (;;) {
       if (!(await this.#buildIndexes(shouldStop))) return false;
-      const stops = () => this.#indexing.size > 0 || shouldStop();
-      if (await this.#runUntil(until, stops)) return true;
-      if (this.#indexing.size === 0) return false;
+      const stops = () => this.#indexProgress.size > 0 || shouldStop();
+      if (await this.#runUntil(endTime, stops)) return true;
+      if (this.#indexProgress.size === 0) return false;
     }
   }
 
-  async #runUntil(until: Micros, shouldStop: () => boolean): Promise<boolean> {
-    if (until < this.#barrier) return true;
+  async #runUntil(endTime: Micros, shouldStop: () => boolean): Promise<boolean> {
+    if (endTime < this.#barrier) return true;
     await this.handOver();
     const plan = this.#scheduling.lookahead ? planWindow : planEvent;
     for (;;) {
-      const stop = earlier(until, this.#nextCommandOrFaultAt());
+      const stop = earlier(endTime, this.#nextCommandOrFaultAt());
       const window = plan(this.state, stop);
       if (window !== undefined) await this.#run(window);
       else if (!(await this.#applyDueCommand(stop))) return true;
@@ -228,12 +230,12 @@ export class HostedRun extends ClusterPosition {
     const problem = validateUserCommand(this.state, command);
     if (problem !== undefined) return { taken: false, problem };
     beforeApply();
-    const before = this.commands.length;
-    const script = this.#inputs.commands.slice(before).filter((timed) => timed.script === true);
+    const commandsBefore = this.commands.length;
+    const script = this.#inputs.commands.slice(commandsBefore).filter((timedCommand) => timedCommand.script === true);
     const recorded = { at: this.state.now, command: toRecordedCommand(this.state, command, script) };
-    this.#inputs = withUserCommand(this.#inputs, before, recorded);
+    this.#inputs = withUserCommand(this.#inputs, commandsBefore, recorded);
     await this.#apply(recorded);
-    return { taken: true, recorded, before };
+    return { taken: true, recorded, before: commandsBefore };
   }
 
   /**
@@ -253,55 +255,58 @@ export class HostedRun extends ClusterPosition {
   }
 
   /** Runs one of the {@link ReplicaQueries} in whichever thread holds the replica. */
-  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...about: Parameters<ReplicaQueries[Name]>) {
+  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
     const replica = this.#localRun?.replicas.get(id);
-    return replica === undefined ? await this.#host.look(id, name, ...about) : queryReplica(replica, name, ...about);
+    return replica === undefined ? await this.#host.look(id, name, ...args) : queryReplica(replica, name, ...args);
   }
 
   /** Builds the indexes that the next search needs. Returns false if stopped early. */
   async buildIndexes(shouldStop: () => boolean): Promise<boolean> {
-    const held = this.#localRun;
-    return held === undefined
+    const localRun = this.#localRun;
+    return localRun === undefined
       ? await this.#buildIndexes(shouldStop)
-      : !needsIndexes(held) || advanceIndexes(held, shouldStop);
+      : !needsIndexes(localRun) || advanceIndexes(localRun, shouldStop);
   }
 
   /** Progress of the indexes that the run waits for; undefined while it waits for none. */
   get indexing(): IndexProgress | undefined {
-    const held = this.#localRun;
-    if (held !== undefined) return needsIndexes(held) ? indexesProgress(held) : undefined;
-    if (this.#indexing.size === 0) return undefined;
-    return totalProgress([...this.#indexing.values()]);
+    const localRun = this.#localRun;
+    if (localRun !== undefined) return needsIndexes(localRun) ? indexesProgress(localRun) : undefined;
+    if (this.#indexProgress.size === 0) return undefined;
+    return totalProgress([...this.#indexProgress.values()]);
   }
 
   /**
    * Builds the index that a command is about to set, in every replica, for `budget` milliseconds of real time. The run
    * must not continue until the command has taken effect.
    */
-  async prepareIndex(ahead: SearchIndexConfig, budget: number): Promise<IndexProgress> {
+  async prepareIndex(upcomingIndex: SearchIndexConfig, budget: number): Promise<IndexProgress> {
     await this.settle();
     await this.handOver();
-    const order = { budget, ahead };
+    const request = { budget, ahead: upcomingIndex };
     return totalProgress(
-      await settleAll(this.#host.running().map((id) => attributeErrors(id, this.#host.look(id, "buildIndex", order)))),
+      await settleAll(
+        this.#host.running().map((id) => attributeErrors(id, this.#host.look(id, "buildIndex", request))),
+      ),
     );
   }
 
   /** Builds pending indexes in time slices. Returns false if stopped early. */
   async #buildIndexes(shouldStop: () => boolean): Promise<boolean> {
-    while (this.#indexing.size > 0) {
+    while (this.#indexProgress.size > 0) {
       const build = async (id: ReplicaId) => {
-        const ahead = this.#isPreparing ? getRequestedIndex(this.#prepared) : undefined;
+        const upcomingIndex = this.#isPreparing ? getRequestedIndex(this.#preparedCommand) : undefined;
         const progress = await attributeErrors(
           id,
-          this.#host.look(id, "buildIndex", { budget: INDEX_SLICE_MS, ahead }),
+          this.#host.look(id, "buildIndex", { budget: INDEX_SLICE_MS, ahead: upcomingIndex }),
         );
-        if (progress.done < progress.total) this.#indexing.set(id, progress);
-        else this.#indexing.delete(id);
+        if (progress.done < progress.total) this.#indexProgress.set(id, progress);
+        else this.#indexProgress.delete(id);
       };
-      const running = this.#host.running();
-      for (const id of [...this.#indexing.keys()]) if (!running.includes(id)) this.#indexing.delete(id);
-      await settleAll([...this.#indexing.keys()].map(build));
+      const runningReplicas = this.#host.running();
+      for (const id of [...this.#indexProgress.keys()])
+        if (!runningReplicas.includes(id)) this.#indexProgress.delete(id);
+      await settleAll([...this.#indexProgress.keys()].map(build));
       if (shouldStop()) return false;
     }
     return true;
@@ -320,7 +325,7 @@ export class HostedRun extends ClusterPosition {
   }
 
   #nextCommandOrFaultAt(): Micros {
-    return earlier(this.#next?.at ?? NEVER, nextScheduledFaultAt(this.state));
+    return earlier(this.#nextCommand?.at ?? NEVER, nextScheduledFaultAt(this.state));
   }
 
   async #run(window: LookaheadWindow): Promise<void> {
@@ -328,9 +333,9 @@ export class HostedRun extends ClusterPosition {
     const outcomes = await settleAll(window.replicas.map(job));
     finishWindow(this.state, window, outcomes);
     this.#barrier = window.end;
-    for (const [at, { needsIndex }] of outcomes.entries()) {
-      const id = window.replicas[at]?.id;
-      if (id !== undefined && needsIndex === true) this.#indexing.set(id, { done: 0, total: 0 });
+    for (const [index, { needsIndex }] of outcomes.entries()) {
+      const id = window.replicas[index]?.id;
+      if (id !== undefined && needsIndex === true) this.#indexProgress.set(id, { done: 0, total: 0 });
     }
   }
 
@@ -341,46 +346,46 @@ export class HostedRun extends ClusterPosition {
       await this.obey(applyScheduledFault(this.state));
       return true;
     }
-    const next = this.#next;
-    if (next === undefined || next.at > stop) return false;
-    if (this.#waitsFor(next)) return true;
-    await this.#apply(next);
+    const nextCommand = this.#nextCommand;
+    if (nextCommand === undefined || nextCommand.at > stop) return false;
+    if (this.#waitsFor(nextCommand)) return true;
+    await this.#apply(nextCommand);
     return true;
   }
 
   /** True while the next command waits for the index that it sets. */
   get #isPreparing(): boolean {
-    return this.#prepared !== undefined && this.#next === this.#prepared;
+    return this.#preparedCommand !== undefined && this.#nextCommand === this.#preparedCommand;
   }
 
   /**
-   * Schedules the index build that `next` needs, and returns true if the command should wait for it. It returns true
+   * Schedules the index build that `nextCommand` needs, and returns true if the command should wait for it. It returns true
    * only once per command, so a caller that does not wait still makes progress.
    */
-  #waitsFor(next: TimedCommand): boolean {
-    if (this.#prepared === next || getRequestedIndex(next) === undefined) return false;
-    this.#prepared = next;
+  #waitsFor(nextCommand: TimedCommand): boolean {
+    if (this.#preparedCommand === nextCommand || getRequestedIndex(nextCommand) === undefined) return false;
+    this.#preparedCommand = nextCommand;
     const total = this.state.workload.catalogue.length;
-    for (const id of this.#host.running()) this.#indexing.set(id, { done: 0, total });
+    for (const id of this.#host.running()) this.#indexProgress.set(id, { done: 0, total });
     return true;
   }
 
-  async #apply(next: NextCommand): Promise<void> {
-    await this.obey(applyCommand(this.state, next));
+  async #apply(nextCommand: NextCommand): Promise<void> {
+    await this.obey(applyCommand(this.state, nextCommand));
     // Indexes that nobody will search need not be built.
-    if (this.isExact && !this.#isPreparing) this.#indexing.clear();
+    if (this.isExact && !this.#isPreparing) this.#indexProgress.clear();
   }
 
-  async obey(orders: readonly LifecycleRequest[]): Promise<void> {
-    for (const { kind, id } of orders) {
+  async obey(requests: readonly LifecycleRequest[]): Promise<void> {
+    for (const { kind, id } of requests) {
       await attributeErrors(id, kind === "stop" ? this.#host.stop(id) : this.#start(id));
     }
   }
 
   async #start(id: ReplicaId): Promise<void> {
     const member = memberOf(this.state, id);
-    const order = prepareReplicaStart(this.state, id);
-    setStatus(member, await this.#host.start(order, this.state.config.cluster, member.disk));
+    const startParams = prepareReplicaStart(this.state, id);
+    setStatus(member, await this.#host.start(startParams, this.state.config.cluster, member.disk));
     await this.#trackIndexProgress(id);
   }
 }

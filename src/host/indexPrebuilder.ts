@@ -16,7 +16,7 @@ export type BuildSlice = (index: SearchIndexConfig, budget: number) => Promise<I
 /** Milliseconds of real time for one slice of work. Frames are pulled between two slices. */
 const SLICE_MS = 40;
 
-const CANCELLED: RecordedOutcome = {
+const CANCELLED_OUTCOME: RecordedOutcome = {
   taken: false,
   problem: { field: "index", message: "Building the index was cancelled. Nothing has changed." },
 };
@@ -48,22 +48,22 @@ export class IndexPrebuilder {
     this.#generation += 1;
   }
 
-  /** Calls `take`, which executes `command`. If the command sets a search index, that index is built first. */
-  async before(command: UserCommand, take: () => Promise<RecordedOutcome>): Promise<RecordedOutcome> {
-    if (command.kind !== "setSearchIndex" || command.index === undefined) return await take();
+  /** Calls `execute`, which executes `command`. If the command sets a search index, that index is built first. */
+  async before(command: UserCommand, execute: () => Promise<RecordedOutcome>): Promise<RecordedOutcome> {
+    if (command.kind !== "setSearchIndex" || command.index === undefined) return await execute();
     const { index } = command;
     this.#generation += 1;
     const count = this.#generation;
     this.#activeBuilds += 1;
     try {
       for (let isBuilt = false; !isBuilt; ) {
-        if (count !== this.#generation) return CANCELLED;
+        if (count !== this.#generation) return CANCELLED_OUTCOME;
         const progress = await this.#queue.take(() => this.#build(index, SLICE_MS));
         this.#progress = progress;
         isBuilt = progress === undefined || progress.done === progress.total;
         if (!isBuilt) await yieldToOtherTasks(this.#clock);
       }
-      return count === this.#generation ? await take() : CANCELLED;
+      return count === this.#generation ? await execute() : CANCELLED_OUTCOME;
     } finally {
       this.#activeBuilds -= 1;
       if (this.#activeBuilds === 0) {
@@ -81,8 +81,8 @@ export class IndexPrebuilder {
     replayProgress: IndexProgress | undefined,
     runProgress: IndexProgress | undefined,
   ): IndexBuildProgress | undefined {
-    const given = replayProgress ?? this.#progress;
-    if (given !== undefined) return { ...given, canCancel: true };
+    const progress = replayProgress ?? this.#progress;
+    if (progress !== undefined) return { ...progress, canCancel: true };
     return runProgress && { ...runProgress, canCancel: false };
   }
 }

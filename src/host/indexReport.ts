@@ -37,12 +37,12 @@ function mayLackSetting({ queue }: ClusterView, { id, status }: Member): boolean
 async function evaluateReplica(run: AnyHostedRun, member: Member, question: IndexQueries): Promise<IndexEvaluation> {
   const ofRun = cache.get(run) ?? new Map<ReplicaId, CachedEvaluation>();
   cache.set(run, ofRun);
-  const standing = buildCacheKey(run.state, member);
-  const before = ofRun.get(member.id);
-  if (before?.standing === standing) return before.examined;
-  const examined = await run.look(member.id, "examine", question, run.isExact);
-  if (!mayLackSetting(run.state, member)) ofRun.set(member.id, { standing, examined });
-  return examined;
+  const cacheKey = buildCacheKey(run.state, member);
+  const cached = ofRun.get(member.id);
+  if (cached?.standing === cacheKey) return cached.examined;
+  const evaluation = await run.look(member.id, "examine", question, run.isExact);
+  if (!mayLackSetting(run.state, member)) ofRun.set(member.id, { standing: cacheKey, examined: evaluation });
+  return evaluation;
 }
 
 /** The largest group of running replicas with equal searchable items; of several such groups, the first. */
@@ -62,8 +62,8 @@ function findDisagreements(
   questions: readonly Embedding[],
   catalogue: readonly CatalogueItem[],
 ): readonly DivergentQuery[] {
-  return questions.flatMap((question, at) => {
-    if (new Set(answers.map((of) => of[at]?.join("\n"))).size < 2) return [];
+  return questions.flatMap((question, index) => {
+    if (new Set(answers.map((replicaAnswers) => replicaAnswers[index]?.join("\n"))).size < 2) return [];
     const item = catalogue.find(({ drafts }) => drafts[0]?.embedding === question);
     const draft = item?.drafts[0];
     return item === undefined || draft === undefined
@@ -78,13 +78,13 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
   const { catalogue } = state.workload;
   const questions = pickProbeQueries(catalogue);
   const queries = questions.map(({ values }) => values);
-  const alive = state.members.filter((member) => member.alive);
-  const examined = new Map<ReplicaId, IndexEvaluation>();
+  const liveMembers = state.members.filter((member) => member.alive);
+  const evaluations = new Map<ReplicaId, IndexEvaluation>();
   const question = { queries, k: NEIGHBOURS };
-  const ask = async (member: Member) => examined.set(member.id, await evaluateReplica(run, member, question));
-  await Promise.all(alive.map(ask));
-  const alike = findLargestConvergedGroup(alive);
-  const answers = alike.map(({ id }) => examined.get(id)?.answers ?? []);
+  const evaluate = async (member: Member) => evaluations.set(member.id, await evaluateReplica(run, member, question));
+  await Promise.all(liveMembers.map(evaluate));
+  const converged = findLargestConvergedGroup(liveMembers);
+  const answers = converged.map(({ id }) => evaluations.get(id)?.answers ?? []);
   return {
     at: state.now,
     k: NEIGHBOURS,
@@ -92,12 +92,15 @@ export async function buildIndexReport(run: AnyHostedRun): Promise<IndexReport> 
     replicas: state.members.map(({ id, alive: isAlive }) => ({
       replicaId: id,
       alive: isAlive,
-      index: examined.get(id)?.standing,
-      recall: examined.get(id)?.recall,
+      index: evaluations.get(id)?.standing,
+      recall: evaluations.get(id)?.recall,
     })),
     converged:
-      alike.length < 2
+      converged.length < 2
         ? undefined
-        : { replicas: alike.map(({ id }) => id), differing: findDisagreements(answers, questions, catalogue) },
+        : {
+            replicas: converged.map(({ id }) => id),
+            differing: findDisagreements(answers, questions, catalogue),
+          },
   };
 }

@@ -19,9 +19,9 @@ function isOfSecondModel(value: object): boolean {
 function internRecursively(table: EmbeddingTable, value: unknown): unknown {
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
   if (Array.isArray(value)) {
-    for (let at = 0; at < value.length; at += 1) {
-      const element: unknown = value[at];
-      if (typeof element === "object") value[at] = internRecursively(table, element);
+    for (let index = 0; index < value.length; index += 1) {
+      const element: unknown = value[index];
+      if (typeof element === "object") value[index] = internRecursively(table, element);
     }
     return value;
   }

@@ -45,10 +45,10 @@ export class ItemFollower {
     this.#dataset = dataset;
     this.#clock = clock;
     this.#timeline = new Timeline(inputs, dataset).record({
-      attach: (run, saved: readonly ItemTrace[] | undefined) => {
+      attach: (run, savedTraces: readonly ItemTrace[] | undefined) => {
         for (const { state } of run.clusters) monitorOf(state).endWaiting();
         const tracers = run.clusters.map(
-          ({ state }, shard) => new ItemTracer(state, id, structuredClone(saved?.[shard])),
+          ({ state }, shard) => new ItemTracer(state, id, structuredClone(savedTraces?.[shard])),
         );
         this.#tracers.set(run, tracers);
       },
@@ -84,24 +84,24 @@ export class ItemFollower {
 
   #planReplay(inputs: RunInputs, moment: RunMoment): Replay {
     this.#adopt(inputs);
-    const last = this.#replay;
-    if (last?.hasFound && deepEqual(last.to, moment)) return last;
+    const lastReplay = this.#replay;
+    if (lastReplay?.hasFound && deepEqual(lastReplay.to, moment)) return lastReplay;
     // A request leaves in the instant of its command, within which a timeline would not continue a run.
-    return last?.run.at === moment.at && last.run.totalEvents < (moment.events ?? 0)
-      ? new Replay(inputs, this.#dataset, moment, last.run)
-      : this.#timeline.replayTo(moment, last?.run);
+    return lastReplay?.run.at === moment.at && lastReplay.run.totalEvents < (moment.events ?? 0)
+      ? new Replay(inputs, this.#dataset, moment, lastReplay.run)
+      : this.#timeline.replayTo(moment, lastReplay?.run);
   }
 
   /** Keeps the copy if the commands have changed only in its future. */
   #adopt(inputs: RunInputs): void {
-    const before = this.#timeline.inputs;
-    if (inputs === before) return;
+    const previous = this.#timeline.inputs;
+    if (inputs === previous) return;
     this.#timeline.follow(inputs);
     const run = this.#replay?.run;
     if (run === undefined) return;
-    const taken = run.commands.length;
-    const hasSamePast = deepEqual(inputs.commands.slice(0, taken), before.commands.slice(0, taken));
-    if (!hasSamePast || (inputs.commands[taken]?.at ?? NEVER) < run.nextCommandAt) this.#replay = undefined;
+    const executedCount = run.commands.length;
+    const hasSamePast = deepEqual(inputs.commands.slice(0, executedCount), previous.commands.slice(0, executedCount));
+    if (!hasSamePast || (inputs.commands[executedCount]?.at ?? NEVER) < run.nextCommandAt) this.#replay = undefined;
   }
 
   #readTraces(run: Run): readonly ItemTrace[] {
@@ -110,8 +110,8 @@ export class ItemFollower {
 
   #build(run: Run, shownShard: number): FollowedItem {
     const traces = this.#readTraces(run);
-    const home = traces.findIndex(({ records }) => records.length > 0);
-    const shard = home < 0 ? shownShard : home;
+    const homeShard = traces.findIndex(({ records }) => records.length > 0);
+    const shard = homeShard < 0 ? shownShard : homeShard;
     return buildFollowedItem(getShard(run, shard).state, present(traces[shard], "a trace"), shard, run.at);
   }
 }

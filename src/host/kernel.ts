@@ -14,12 +14,12 @@ const READ_AHEAD_BYTES = 1_024;
 /** Begins the console message about a slower search. The benchmarks count these messages. */
 export const FALLBACK_NOTICE = "Vector search falls back to JavaScript";
 
-type Loop = (query: number, row: number, stride: number, count: number, results: number) => void;
+type KernelFunction = (query: number, row: number, stride: number, count: number, results: number) => void;
 
 class SimdKernel implements Kernel {
   readonly #memory: WebAssembly.Memory;
-  readonly #score: Loop;
-  readonly #dots: Loop;
+  readonly #score: KernelFunction;
+  readonly #dots: KernelFunction;
 
   constructor(module: WebAssembly.Module) {
     const { memory, score, dots } = new WebAssembly.Instance(module).exports;
@@ -27,8 +27,8 @@ class SimdKernel implements Kernel {
       throw new TypeError("The kernel's module exports a memory and two functions.");
     }
     this.#memory = memory;
-    this.#score = (...places) => void score(...places);
-    this.#dots = (...places) => void dots(...places);
+    this.#score = (...args) => void score(...args);
+    this.#dots = (...args) => void dots(...args);
   }
 
   memory(length: number): Float32Array {
@@ -66,7 +66,7 @@ function instantiateKernel(module: WebAssembly.Module): Kernel {
 
 /** Returns a factory for SIMD kernels, or undefined if the module cannot be compiled. */
 export function compileSimdKernel(): KernelFactory | undefined {
-  const code = Uint8Array.from(atob(KERNEL_CODE), (letter) => letter.charCodeAt(0));
+  const code = Uint8Array.from(atob(KERNEL_CODE), (character) => character.charCodeAt(0));
   if (typeof WebAssembly === "undefined" || !WebAssembly.validate(code)) return undefined;
   try {
     const module = new WebAssembly.Module(code);

@@ -64,21 +64,21 @@ class SimulationWorker {
     onEnd: () => void,
   ) {
     this.supply = new ReplicaWorkers((worker, reason) => {
-      this.line.call((loop) => loop.workerBroke(worker, reason)).catch(() => undefined);
+      this.line.call((simulation) => simulation.workerBroke(worker, reason)).catch(() => undefined);
     });
-    const ready = replicas.map((id): readonly [ReplicaId, WorkerPort] => [id, this.supply.make(id)]);
+    const readyPorts = replicas.map((id): readonly [ReplicaId, WorkerPort] => [id, this.supply.make(id)]);
     const supplyChannel = new MessageChannel();
     const serviceChannel = new MessageChannel();
     expose(this.supply, supplyChannel.port1);
-    const order: SimulationStart = {
+    const start: SimulationStart = {
       supply: supplyChannel.port2,
       service: serviceChannel.port2,
-      ready,
+      ready: readyPorts,
       lookahead,
       runsBefore,
     };
-    const ports = [order.supply, order.service, ...ready.map(([, { port }]) => port)];
-    const worker = launchWorker("event loop", { part: "loop", order }, ports, (reason) =>
+    const ports = [start.supply, start.service, ...readyPorts.map(([, { port }]) => port)];
+    const worker = launchWorker("event loop", { part: "loop", order: start }, ports, (reason) =>
       this.line.end("broken", reason),
     );
     this.line = new RpcConnection("the event loop", serviceChannel.port1, () => {
@@ -110,7 +110,7 @@ const RUN_IDS_PER_WORKER = 1_000_000;
 
 /** A proxy for the session in the simulation worker. If that worker dies, the next {@link open} starts a new one. */
 class WorkerSession implements PageSession {
-  readonly #lookahead: boolean;
+  readonly #usesLookahead: boolean;
   /** Deduplicates the embeddings in received events. */
   readonly #table = new EmbeddingTable();
   #thread: SimulationWorker;
@@ -120,14 +120,14 @@ class WorkerSession implements PageSession {
   #lastFrame: Frame | undefined;
   /** The time of the last frame or command. */
   #at = ZERO;
-  #playing = true;
+  #isPlaying = true;
   #rate = 1;
   #pendingCalls = 0;
   readonly #activityListeners = new Set<() => void>();
 
-  constructor(inputs: RunInputs, lookahead: boolean) {
+  constructor(inputs: RunInputs, usesLookahead: boolean) {
     this.#inputs = inputs;
-    this.#lookahead = lookahead;
+    this.#usesLookahead = usesLookahead;
     this.#thread = this.#newThread(inputs);
   }
 
@@ -147,13 +147,13 @@ class WorkerSession implements PageSession {
   async open(inputs: RunInputs, to: SeekDestination): Promise<boolean> {
     if (this.#isBroken()) {
       this.#thread = this.#newThread(inputs);
-      await this.#callIfAlive((loop) => loop.session.setPlaybackRate(this.#rate));
-      if (!this.#playing) await this.#callIfAlive((loop) => loop.session.pause());
+      await this.#callIfAlive((simulation) => simulation.session.setPlaybackRate(this.#rate));
+      if (!this.#isPlaying) await this.#callIfAlive((simulation) => simulation.session.pause());
     }
     const thread = this.#thread;
     const vectors = getImportedDigest(inputs);
     const table = copyMissingTable(thread, inputs);
-    const isOpen = await this.#call((loop) => loop.open(inputs, to, table));
+    const isOpen = await this.#call((simulation) => simulation.open(inputs, to, table));
     if (!isOpen) return false;
     if (vectors !== thread.vectors) this.#table.clear();
     thread.vectors = vectors;
@@ -163,18 +163,18 @@ class WorkerSession implements PageSession {
   }
 
   cancelOpening(): Promise<void> {
-    return this.#callIfAlive((loop) => loop.session.cancelOpening());
+    return this.#callIfAlive((simulation) => simulation.session.cancelOpening());
   }
 
   async inputs(): Promise<{ readonly inputs: RunInputs; readonly at: Micros }> {
     if (this.#isBroken()) return { inputs: this.#inputs, at: this.#at };
-    return await this.#callQuietly((loop) => loop.session.inputs());
+    return await this.#callQuietly((simulation) => simulation.session.inputs());
   }
 
   async pull(followedId?: string): Promise<Frame> {
     try {
       const { frames } = this.#thread;
-      const frame = frames.whole(await this.#callQuietly((loop) => loop.pull(frames.known, followedId)));
+      const frame = frames.whole(await this.#callQuietly((simulation) => simulation.pull(frames.known, followedId)));
       internEmbeddings(this.#table, frame.events);
       if (frame.preview !== undefined) return frame;
       this.#lastFrame = frame;
@@ -189,7 +189,7 @@ class WorkerSession implements PageSession {
 
   async command(command: UserCommand, shard?: number): Promise<CommandOutcome> {
     if (this.#isBroken()) return rejectCommand("The event loop has stopped. Restart the run.");
-    const outcome = await this.#call((loop) => loop.session.record(command, shard));
+    const outcome = await this.#call((simulation) => simulation.session.record(command, shard));
     if (outcome.taken) {
       const { recorded, before } = outcome;
       this.#inputs = withUserCommand(this.#inputs, before, recorded);
@@ -199,70 +199,74 @@ class WorkerSession implements PageSession {
   }
 
   showShard(shard: number): Promise<void> {
-    return this.#callIfAlive((loop) => loop.session.showShard(shard));
+    return this.#callIfAlive((simulation) => simulation.session.showShard(shard));
   }
 
   preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
-    return this.#callQuietly((loop) => loop.session.preparePreview(key, inputs, at, span));
+    return this.#callQuietly((simulation) => simulation.session.preparePreview(key, inputs, at, span));
   }
 
   async showPreview(key: string | undefined): Promise<boolean> {
-    return this.#isBroken() ? key === undefined : await this.#call((loop) => loop.session.showPreview(key));
+    return this.#isBroken() ? key === undefined : await this.#call((simulation) => simulation.session.showPreview(key));
   }
 
   play(): Promise<void> {
-    this.#playing = true;
-    return this.#callIfAlive((loop) => loop.session.play());
+    this.#isPlaying = true;
+    return this.#callIfAlive((simulation) => simulation.session.play());
   }
 
   pause(): Promise<void> {
-    this.#playing = false;
-    return this.#callIfAlive((loop) => loop.session.pause());
+    this.#isPlaying = false;
+    return this.#callIfAlive((simulation) => simulation.session.pause());
   }
 
   hold(at: Micros | undefined): Promise<void> {
-    return this.#callIfAlive((loop) => loop.session.hold(at));
+    return this.#callIfAlive((simulation) => simulation.session.hold(at));
   }
 
   setPlaybackRate(rate: number): Promise<void> {
     this.#rate = rate;
-    return this.#callIfAlive((loop) => loop.session.setPlaybackRate(rate));
+    return this.#callIfAlive((simulation) => simulation.session.setPlaybackRate(rate));
   }
 
   step(): Promise<void> {
-    this.#playing = false;
-    return this.#callIfAlive((loop) => loop.session.step());
+    this.#isPlaying = false;
+    return this.#callIfAlive((simulation) => simulation.session.step());
   }
 
   async seek(to: SeekDestination): Promise<boolean> {
-    this.#playing = false;
-    return !this.#isBroken() && (await this.#call((loop) => loop.session.seek(to)));
+    this.#isPlaying = false;
+    return !this.#isBroken() && (await this.#call((simulation) => simulation.session.seek(to)));
   }
 
-  async seekNext(what: SeekableEvent, until: Micros): Promise<SeekResult> {
-    this.#playing = false;
-    return this.#isBroken() ? "given up" : await this.#call((loop) => loop.session.seekNext(what, until));
+  async seekNext(target: SeekableEvent, endTime: Micros): Promise<SeekResult> {
+    this.#isPlaying = false;
+    return this.#isBroken()
+      ? "given up"
+      : await this.#call((simulation) => simulation.session.seekNext(target, endTime));
   }
 
   stepBack(): Promise<void> {
-    this.#playing = false;
-    return this.#callIfAlive((loop) => loop.session.stepBack());
+    this.#isPlaying = false;
+    return this.#callIfAlive((simulation) => simulation.session.stepBack());
   }
 
   async seekStep(direction: StepDirection, scope: StepScope): Promise<SeekResult> {
-    this.#playing = false;
-    return this.#isBroken() ? "given up" : await this.#call((loop) => loop.session.seekStep(direction, scope));
+    this.#isPlaying = false;
+    return this.#isBroken()
+      ? "given up"
+      : await this.#call((simulation) => simulation.session.seekStep(direction, scope));
   }
 
   runTo(at: Micros): Promise<void> {
-    this.#playing = false;
-    return this.#callIfAlive((loop) => loop.session.runTo(at));
+    this.#isPlaying = false;
+    return this.#callIfAlive((simulation) => simulation.session.runTo(at));
   }
 
-  readonly ask: QueryRun = (question, ...about) => this.#call((loop) => loop.session.ask(question, ...about));
+  readonly ask: QueryRun = (question, ...args) => this.#call((simulation) => simulation.session.ask(question, ...args));
 
   callsInFlight(): Promise<number> {
-    return this.#callQuietly((loop) => loop.callsInFlight());
+    return this.#callQuietly((simulation) => simulation.callsInFlight());
   }
 
   close(): void {
@@ -274,7 +278,7 @@ class WorkerSession implements PageSession {
     this.#threads += 1;
     const { cluster, shards } = inputs.config;
     const replicas = shards === undefined ? replicaIds(cluster.replicaCount) : [];
-    return new SimulationWorker(replicas, { lookahead: this.#lookahead, runsBefore }, () => this.#reportActivity());
+    return new SimulationWorker(replicas, { lookahead: this.#usesLookahead, runsBefore }, () => this.#reportActivity());
   }
 
   #isBroken(): boolean {
@@ -287,11 +291,11 @@ class WorkerSession implements PageSession {
   }
 
   /** Calls the worker, and counts as busy until the answer arrives. */
-  async #call<Answer>(ask: (loop: SimulationApi) => Promise<Answer>): Promise<Answer> {
+  async #call<Answer>(invoke: (simulation: SimulationApi) => Promise<Answer>): Promise<Answer> {
     this.#pendingCalls += 1;
     this.#reportActivity();
     try {
-      return await this.#callQuietly(ask);
+      return await this.#callQuietly(invoke);
     } finally {
       this.#pendingCalls -= 1;
       this.#reportActivity();
@@ -299,22 +303,22 @@ class WorkerSession implements PageSession {
   }
 
   /** Calls the worker without waking the page. Use this only for calls that cannot change the next frame. */
-  #callQuietly<Answer>(ask: (loop: SimulationApi) => Promise<Answer>): Promise<Answer> {
-    return this.#thread.line.call(ask);
+  #callQuietly<Answer>(invoke: (simulation: SimulationApi) => Promise<Answer>): Promise<Answer> {
+    return this.#thread.line.call(invoke);
   }
 
   /** Skips the call if the worker has died, since the frame already reports that error. */
-  async #callIfAlive(tell: (loop: SimulationApi) => Promise<void>): Promise<void> {
-    if (!this.#isBroken()) await this.#call(tell);
+  async #callIfAlive(invoke: (simulation: SimulationApi) => Promise<void>): Promise<void> {
+    if (!this.#isBroken()) await this.#call(invoke);
   }
 }
 
 /** Turns the last good frame into a paused frame that reports `error`. */
-function toFailureFrame(last: Frame, error: unknown): Frame {
+function toFailureFrame(lastFrame: Frame, error: unknown): Frame {
   const message = errorMessage(error);
-  const { virtualNow: at, config } = last;
+  const { virtualNow: at, config } = lastFrame;
   return {
-    ...last,
+    ...lastFrame,
     playing: false,
     reachedRate: 0,
     opening: undefined,

@@ -31,7 +31,7 @@ export class Pacer {
   #rate = 1;
   /** The target time in virtual microseconds. It keeps its fraction so that slow motion is smooth. */
   #target = 0;
-  #real = 0;
+  #realMs = 0;
   #samples: Sample[] = [];
 
   /** The chosen speed in virtual seconds per second of real time. */
@@ -39,35 +39,36 @@ export class Pacer {
     return this.#rate;
   }
 
-  /** Restarts pacing from virtual time `virtual` at wall-clock time `real`, in milliseconds. */
-  begin(real: number, virtual: Micros, rate: number = this.#rate): void {
+  /** Restarts pacing from virtual time `virtualTime` at wall-clock time `realMs`, in milliseconds. */
+  begin(realMs: number, virtualTime: Micros, rate: number = this.#rate): void {
     this.#rate = rate;
-    this.#target = virtual;
-    this.#real = real;
-    this.#samples = [{ real, virtual }];
+    this.#target = virtualTime;
+    this.#realMs = realMs;
+    this.#samples = [{ real: realMs, virtual: virtualTime }];
   }
 
-  /** Returns the virtual time to aim for at wall-clock time `real`, given that the run is at `virtual`. */
-  targetAt(real: number, virtual: Micros): Micros {
-    const passed = Math.min(Math.max(0, real - this.#real), MAX_TICK_MS);
-    this.#real = real;
+  /** Returns the virtual time to aim for at wall-clock time `realMs`, given that the run is at `virtualTime`. */
+  targetAt(realMs: number, virtualTime: Micros): Micros {
+    const elapsedMs = Math.min(Math.max(0, realMs - this.#realMs), MAX_TICK_MS);
+    this.#realMs = realMs;
     const mostAhead = MAX_TICK_MS * 1_000 * this.#rate;
-    this.#target = Math.min(this.#target + passed * 1_000 * this.#rate, virtual + mostAhead);
+    this.#target = Math.min(this.#target + elapsedMs * 1_000 * this.#rate, virtualTime + mostAhead);
     return micros(Math.floor(this.#target));
   }
 
   /** Records a sample for measuring the actual rate. */
-  note(real: number, virtual: Micros): void {
+  note(realMs: number, virtualTime: Micros): void {
     const newest = this.#samples[this.#samples.length - 1];
-    if (newest !== undefined && real - newest.real < SAMPLE_INTERVAL_MS) return;
-    this.#samples.push({ real, virtual });
-    while (this.#samples.length > 2 && (this.#samples[1]?.real ?? real) < real - RATE_WINDOW_MS) this.#samples.shift();
+    if (newest !== undefined && realMs - newest.real < SAMPLE_INTERVAL_MS) return;
+    this.#samples.push({ real: realMs, virtual: virtualTime });
+    while (this.#samples.length > 2 && (this.#samples[1]?.real ?? realMs) < realMs - RATE_WINDOW_MS)
+      this.#samples.shift();
   }
 
   /** Returns the actual rate over the last second, or the requested rate during warm-up. */
-  reachedRate(real: number, virtual: Micros): number {
+  reachedRate(realMs: number, virtualTime: Micros): number {
     const oldest = this.#samples[0];
-    if (oldest === undefined || real - oldest.real < RATE_WARMUP_MS) return this.#rate;
-    return (virtual - oldest.virtual) / 1_000 / (real - oldest.real);
+    if (oldest === undefined || realMs - oldest.real < RATE_WARMUP_MS) return this.#rate;
+    return (virtualTime - oldest.virtual) / 1_000 / (realMs - oldest.real);
   }
 }

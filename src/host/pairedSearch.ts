@@ -28,26 +28,28 @@ async function chooseQuery(
   k: number,
 ): Promise<number> {
   if (queries.length < 2 || !replicas.every((id) => isRunning(run, id))) return 0;
-  const [first, second] = replicas;
-  const [one, other] = await Promise.all([
-    run.look(first, "examine", { queries, k }, run.isExact),
-    run.look(second, "examine", { queries, k }, run.isExact || first === second),
+  const [firstReplica, secondReplica] = replicas;
+  const [left, right] = await Promise.all([
+    run.look(firstReplica, "examine", { queries, k }, run.isExact),
+    run.look(secondReplica, "examine", { queries, k }, run.isExact || firstReplica === secondReplica),
   ]);
-  const differences = queries.map((_, at) => countUnsharedItems(one?.answers[at] ?? [], other?.answers[at] ?? []));
+  const differences = queries.map((_, index) =>
+    countUnsharedItems(left?.answers[index] ?? [], right?.answers[index] ?? []),
+  );
   return differences.indexOf(Math.max(...differences));
 }
 
 export async function searchPair(
   run: AnyHostedRun,
   replicas: ReplicaPair,
-  offered: readonly Float32Array[],
+  offeredQueries: readonly Float32Array[],
   k: number,
 ): Promise<PairedSearch> {
-  const queries = offered.map((values) => normaliseQuery(run.state, values, k));
-  const chosen = await chooseQuery(run, replicas, queries, k);
-  const [values, query] = [offered[chosen], queries[chosen]];
+  const queries = offeredQueries.map((values) => normaliseQuery(run.state, values, k));
+  const chosenIndex = await chooseQuery(run, replicas, queries, k);
+  const [values, query] = [offeredQueries[chosenIndex], queries[chosenIndex]];
   if (values === undefined || query === undefined) throw new QueryError("Give at least one query to compare.");
   const comparison = await compareSearch(run.state, run, values, k);
   const paths = await Promise.all(replicas.map((id) => traceSearch(run, id, query, k)));
-  return { chosen, query, comparison, paths: paths.filter((path) => path !== undefined) };
+  return { chosen: chosenIndex, query, comparison, paths: paths.filter((path) => path !== undefined) };
 }

@@ -44,10 +44,10 @@ async function withPlanWorker<Result>(
 }
 
 /** Computes the answers to the questions of a lesson, in a worker. */
-export const planInWorker: PlanScenes = (inputs, scenes, until, signal) =>
+export const planInWorker: PlanScenes = (inputs, scenes, endTime, signal) =>
   withPlanWorker(
     inputs.config.workload.dataset,
-    (connection) => connection.call((thread) => thread.plan(inputs, scenes, until)),
+    (connection) => connection.call((thread) => thread.plan(inputs, scenes, endTime)),
     signal,
   );
 
@@ -55,17 +55,18 @@ export const planInWorker: PlanScenes = (inputs, scenes, until, signal) =>
 export const planManyInWorker: PlanMany = (dataset, work, signal) =>
   withPlanWorker(
     dataset,
-    (connection) => work((inputs, scenes, until) => connection.call((thread) => thread.plan(inputs, scenes, until))),
+    (connection) =>
+      work((inputs, scenes, endTime) => connection.call((thread) => thread.plan(inputs, scenes, endTime))),
     signal,
   );
 
 /** Simulates all runs of a class exercise in one worker. */
-export const measureExercisesInWorker: MeasureExercises = async (runs, gauging) => {
+export const measureExercisesInWorker: MeasureExercises = async (runs, sampling) => {
   const dataset = runs[0]?.config.workload.dataset;
   if (dataset === undefined) return [];
   return await withPlanWorker(
     dataset,
-    (connection) => connection.call((thread) => thread.turns(runs, gauging)),
+    (connection) => connection.call((thread) => thread.turns(runs, sampling)),
     undefined,
   );
 };
@@ -78,12 +79,12 @@ export const judgePuzzleInWorker: JudgePuzzle = (inputs, rules, signal) =>
     signal,
   );
 
-/** Measures each cluster size in sequence, passing every result to `tell`. */
-export const measureShardingInWorker: MeasureCapacities = (config, sizes, tell, signal) =>
+/** Measures each cluster size in sequence, passing every result to `report`. */
+export const measureShardingInWorker: MeasureCapacities = (config, sizes, report, signal) =>
   withPlanWorker(
     config.workload.dataset,
     async (connection) => {
-      for (const size of sizes) tell(await connection.call((thread) => thread.worth(config, size)));
+      for (const size of sizes) report(await connection.call((thread) => thread.worth(config, size)));
     },
     signal,
   );

@@ -34,8 +34,8 @@ export interface PlanStart {
 }
 
 export interface PlanApi {
-  plan(inputs: RunInputs, scenes: readonly Scene[], until: Micros): Promise<readonly PlannedScene[]>;
-  turns(runs: readonly RunInputs[], gauging: ExerciseSampling): Promise<readonly ExerciseOutcome[]>;
+  plan(inputs: RunInputs, scenes: readonly Scene[], endTime: Micros): Promise<readonly PlannedScene[]>;
+  turns(runs: readonly RunInputs[], sampling: ExerciseSampling): Promise<readonly ExerciseOutcome[]>;
   judge(inputs: RunInputs, rules: PuzzleRules): Promise<PuzzleOutcome>;
   worth(config: RunConfig, size: ShardedClusterSize): Promise<ClusterCapacity>;
   trial(task: TrialTask): Promise<TrialResult>;
@@ -46,11 +46,11 @@ export function servePlanning({ service, table }: PlanStart): () => void {
   if (table !== undefined) registerLoadedTable(table);
   installFastestKernel();
   const api: PlanApi = {
-    plan: async (inputs, scenes, until) => {
-      return planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
+    plan: async (inputs, scenes, endTime) => {
+      return planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, endTime);
     },
-    turns: async (runs, gauging) =>
-      runs.map((inputs) => computeExerciseOutcome(inputs, datasetByName(inputs.config.workload.dataset), gauging)),
+    turns: async (runs, sampling) =>
+      runs.map((inputs) => computeExerciseOutcome(inputs, datasetByName(inputs.config.workload.dataset), sampling)),
     judge: async (inputs, rules) => evaluatePuzzle(inputs, datasetByName(inputs.config.workload.dataset), rules),
     worth: async (config, size) => measureCapacity(config, datasetByName(config.workload.dataset), size),
     trial: async (task) => (await drill.load()).runTrial(task),

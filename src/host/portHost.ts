@@ -20,39 +20,39 @@ import { RPC_TIMEOUT_MS, RpcConnection } from "./rpcConnection.ts";
 
 /** The methods of a replica's thread that the host calls: plain data in, a promise of plain data out. */
 interface ReplicaApi {
-  start(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus>;
+  start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus>;
   load(state: AnyReplica): Promise<void>;
   run(work: ReplicaWork): Promise<WorkOutcome>;
   look<Name extends keyof ReplicaQueries>(
     name: Name,
-    ...about: Parameters<ReplicaQueries[Name]>
+    ...args: Parameters<ReplicaQueries[Name]>
   ): Promise<ReturnType<ReplicaQueries[Name]>>;
 }
 
 /** The replicas in this thread. There are several when shards share a machine. */
-const served = new Set<ReplicaRunner>();
+const servedRunners = new Set<ReplicaRunner>();
 
 /** Runs one replica in this thread and answers the host at `port`. Returns a function that ends the replica. */
 export function serveReplica(port: MessagePort): () => void {
   installFastestKernel();
   const table = new EmbeddingTable();
   const machine = new ReplicaRunner();
-  served.add(machine);
+  servedRunners.add(machine);
   const api: ReplicaApi = {
-    start: async (order, config, disk) => machine.start(order, config, internEmbeddings(table, disk)),
+    start: async (startParams, config, disk) => machine.start(startParams, config, internEmbeddings(table, disk)),
     load: async (state) => {
       // The replica that was here before is gone, so its vectors are not needed any more.
       table.clear();
       machine.load(internEmbeddings(table, state));
       // Search indexes over items that no replica of this thread has would only take memory.
-      dropOtherGraphs([...served].flatMap(({ searched }) => searched ?? []));
+      dropOtherGraphs([...servedRunners].flatMap(({ searched }) => searched ?? []));
     },
     run: async (work) => machine.run(internEmbeddings(table, work)),
-    look: async (name, ...about) => machine.look(name, ...about),
+    look: async (name, ...args) => machine.look(name, ...args),
   };
   expose(api, port);
   return () => {
-    served.delete(machine);
+    servedRunners.delete(machine);
     port.close();
   };
 }
@@ -89,15 +89,15 @@ export class PortHost implements ReplicaHost {
   readonly #connections = new Map<ReplicaId, Connection>();
   readonly #earlyFailures = new Map<number, string>();
 
-  /** `ready` lists replica workers that have already been started. */
+  /** `readyPorts` lists replica workers that have already been started. */
   constructor(
     supply: WorkerProvider,
-    ready: Iterable<readonly [ReplicaId, WorkerPort]> = [],
+    readyPorts: Iterable<readonly [ReplicaId, WorkerPort]> = [],
     timeoutMs: number = RPC_TIMEOUT_MS,
   ) {
     this.#provider = supply;
     this.#timeoutMs = timeoutMs;
-    for (const [id, supplied] of ready) this.#connect(id, supplied);
+    for (const [id, port] of readyPorts) this.#connect(id, port);
   }
 
   running(): readonly ReplicaId[] {
@@ -108,16 +108,16 @@ export class PortHost implements ReplicaHost {
     return [...this.#connections.values()].reduce((calls, { line }) => calls + line.inFlight, 0);
   }
 
-  async start(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus> {
-    await this.stop(order.id);
-    const line = await this.#open(order.id);
-    return await line.call((api) => api.start(order, config, disk));
+  async start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus> {
+    await this.stop(startParams.id);
+    const line = await this.#openConnection(startParams.id);
+    return await line.call((api) => api.start(startParams, config, disk));
   }
 
   async load(state: AnyReplica): Promise<void> {
     const current = this.#connections.get(state.id);
     if (current?.line.ended !== undefined) await this.stop(state.id);
-    const line = this.#connections.get(state.id)?.line ?? (await this.#open(state.id));
+    const line = this.#connections.get(state.id)?.line ?? (await this.#openConnection(state.id));
     await line.call((api) => api.load(state));
   }
 
@@ -133,8 +133,8 @@ export class PortHost implements ReplicaHost {
     return internEmbeddings(this.#table, await this.#line(id).call((api) => api.run(work)));
   }
 
-  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...about: Parameters<ReplicaQueries[Name]>) {
-    return internEmbeddings(this.#table, await this.#line(id).call((api) => api.look(name, ...about)));
+  async look<Name extends keyof ReplicaQueries>(id: ReplicaId, name: Name, ...args: Parameters<ReplicaQueries[Name]>) {
+    return internEmbeddings(this.#table, await this.#line(id).call((api) => api.look(name, ...args)));
   }
 
   /** Resets the intern table to these vectors, so that identical vectors received later share their memory. */
@@ -163,7 +163,7 @@ export class PortHost implements ReplicaHost {
     this.#connections.clear();
   }
 
-  async #open(id: ReplicaId): Promise<RpcConnection<ReplicaApi>> {
+  async #openConnection(id: ReplicaId): Promise<RpcConnection<ReplicaApi>> {
     return this.#connect(id, await this.#provider.spawn(id));
   }
 
@@ -173,8 +173,8 @@ export class PortHost implements ReplicaHost {
       pageRuns: () => this.#provider.runs(),
     });
     this.#connections.set(id, { worker, line });
-    const broken = this.#earlyFailures.get(worker);
-    if (broken !== undefined) line.end("broken", broken);
+    const failure = this.#earlyFailures.get(worker);
+    if (failure !== undefined) line.end("broken", failure);
     return line;
   }
 

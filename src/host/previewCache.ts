@@ -8,45 +8,45 @@ const MAX_CACHED_PREVIEWS = 40;
 
 export class PreviewCache {
   readonly #cache = new Map<string, PreviewRun>();
-  #shown: PreviewRun | undefined;
+  #shownPreview: PreviewRun | undefined;
   /** The preview in the previous frame. The UI already has its events. */
-  #pulled: PreviewRun | undefined;
+  #pulledPreview: PreviewRun | undefined;
 
   get isShown(): boolean {
-    return this.#shown !== undefined;
+    return this.#shownPreview !== undefined;
   }
 
   get shownMoment(): PreviewRun["shown"] | undefined {
-    return this.#shown?.shown;
+    return this.#shownPreview?.shown;
   }
 
   keep(key: string, preview: PreviewRun): void {
     this.#cache.set(key, preview);
-    for (const old of [...this.#cache.keys()].slice(0, -MAX_CACHED_PREVIEWS)) this.#cache.delete(old);
+    for (const evictedKey of [...this.#cache.keys()].slice(0, -MAX_CACHED_PREVIEWS)) this.#cache.delete(evictedKey);
   }
 
   /** Shows the preview `key`, or the open run if that preview is not cached. */
   show(key: string | undefined): void {
-    this.#shown = key === undefined ? undefined : this.#cache.get(key);
+    this.#shownPreview = key === undefined ? undefined : this.#cache.get(key);
   }
 
   clear(): void {
     this.#cache.clear();
-    this.#shown = undefined;
+    this.#shownPreview = undefined;
   }
 
   /** Query handlers that override the open run's while a preview is shown. */
   get answers(): Partial<RunQueryHandlers> {
-    return this.#shown?.answers ?? {};
+    return this.#shownPreview?.answers ?? {};
   }
 
   /** The next frame of the shown preview, on the open run's `branch`; undefined while none is shown. */
   pull(branch: number, playbackRate: number): Frame | undefined {
-    const isKnown = this.#pulled === this.#shown;
-    this.#pulled = this.#shown;
-    if (this.#shown === undefined) return undefined;
-    const { frame } = this.#shown;
-    const facts = isKnown ? { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [] } : {};
-    return { ...frame, ...facts, playbackRate, travelled: { ...frame.travelled, branch } };
+    const isKnown = this.#pulledPreview === this.#shownPreview;
+    this.#pulledPreview = this.#shownPreview;
+    if (this.#shownPreview === undefined) return undefined;
+    const { frame } = this.#shownPreview;
+    const omittedEvents = isKnown ? { events: [], eventsOmitted: 0, lanes: [], recalls: [], writes: [] } : {};
+    return { ...frame, ...omittedEvents, playbackRate, travelled: { ...frame.travelled, branch } };
   }
 }

@@ -64,24 +64,26 @@ async function replayInSlices(
 /** Diagrams read the held run, and the events of `span` are computed in advance. Other queries replay the preview. */
 async function createHistoryQueries(
   request: PreviewRequest,
-  place: RunPosition & ShownPosition,
+  position: RunPosition & ShownPosition,
   clock: RealClock,
 ): Promise<Partial<RunQueryHandlers>> {
   const { inputs, dataset, runId, span, shard } = request;
-  const travel = () => new RunNavigator(inputs, dataset, clock);
+  const createNavigator = () => new RunNavigator(inputs, dataset, clock);
   // A long list takes several queries, each of which continues the same replay.
-  const lister = travel();
-  const known = span && (await travel().chronicle(span, place, runId, shard));
+  const lister = createNavigator();
+  const fullChronicle = span && (await createNavigator().chronicle(span, position, runId, shard));
   return {
-    chronicle: async (asked) =>
-      known && deepEqual(asked, span) ? known : await travel().chronicle(asked, place, runId, shard),
-    itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
+    chronicle: async (requestedSpan) =>
+      fullChronicle && deepEqual(requestedSpan, span)
+        ? fullChronicle
+        : await createNavigator().chronicle(requestedSpan, position, runId, shard),
+    itemHistory: async (id) => (await createNavigator().diagrams()).itemHistory(id, position),
     itemCopies: async (id) =>
-      listItemCopies(getShard(place.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
-    writeList: (question) => lister.writeList(question, place),
-    load: async () => (await travel().diagrams()).load(place),
-    backups: async (category) => (await travel().diagrams()).backups(category, place),
-    why: (question) => travel().why(question, shard),
+      listItemCopies(getShard(position.held ?? (await replayInSlices(request, clock)).way.run, shard).state, id),
+    writeList: (question) => lister.writeList(question, position),
+    load: async () => (await createNavigator().diagrams()).load(position),
+    backups: async (category) => (await createNavigator().diagrams()).backups(category, position),
+    why: (question) => createNavigator().why(question, shard),
   };
 }
 
@@ -102,13 +104,17 @@ export async function computePreview(
   const { key, inputs, at, runId, shard } = request;
   const { way, travel } = await replayInSlices(request, clock);
   const { run } = way;
-  const place = { ...capturePosition(run), at, shard };
-  const stands = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
-  const own = buildFrame(getShard(run, shard).state, { ...stands, runId, travelled: travel.travelled(place, shard) });
-  const frame = { ...own, virtualNow: at, preview: key };
+  const position = { ...capturePosition(run), at, shard };
+  const pausedPlayback = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
+  const shardFrame = buildFrame(getShard(run, shard).state, {
+    ...pausedPlayback,
+    runId,
+    travelled: travel.travelled(position, shard),
+  });
+  const frame = { ...shardFrame, virtualNow: at, preview: key };
   const shown = { inputs, shard, moment: { at, events: run.totalEvents, hash: run.hash() } };
   if (run instanceof ShardedRun) {
-    const answers = await createHistoryQueries(request, place, clock);
+    const answers = await createHistoryQueries(request, position, clock);
     if (request.span === undefined) {
       const hosts = run.shards.map(() => host);
       answers.shardSearch = new HostedShardedRun(hosts, { lookahead: true }, inputs, run).shardSearch;
@@ -116,12 +122,12 @@ export async function computePreview(
     return { frame: { ...frame, ...buildShardedFrame(run.sharded, shard, 1, inputs.commands) }, shown, answers };
   }
   // A message diagram needs no searches, so release the run and the memory of its search indexes.
-  const held = request.span === undefined ? run : undefined;
-  const past = await createHistoryQueries(request, { ...place, held }, clock);
-  if (held === undefined) return { frame, shown, answers: past };
+  const retainedRun = request.span === undefined ? run : undefined;
+  const historyQueries = await createHistoryQueries(request, { ...position, held: retainedRun }, clock);
+  if (retainedRun === undefined) return { frame, shown, answers: historyQueries };
   return {
     frame,
     shown,
-    answers: { ...past, ...createSearchQueries(new HostedRun(host, { lookahead: true }, inputs, run)) },
+    answers: { ...historyQueries, ...createSearchQueries(new HostedRun(host, { lookahead: true }, inputs, run)) },
   };
 }

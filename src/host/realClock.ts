@@ -3,22 +3,22 @@
 export interface RealClock {
   /** Monotonic time in milliseconds. */
   now(): number;
-  /** Calls `then` after `delay` milliseconds, or after pending tasks if it is 0. Returns a cancel function. */
-  after(delay: number, then: () => void): () => void;
+  /** Calls `callback` after `delay` milliseconds, or after pending tasks if it is 0. Returns a cancel function. */
+  after(delay: number, callback: () => void): () => void;
 }
 
-/** Calls `then` in a task of its own, without the four milliseconds that browsers put between nested timers. */
-function scheduleTask(then: () => void): () => void {
+/** Calls `callback` in a task of its own, without the four milliseconds that browsers put between nested timers. */
+function scheduleTask(callback: () => void): () => void {
   const { port1, port2 } = new MessageChannel();
-  let wanted = true;
+  let isPending = true;
   const close = () => {
-    wanted = false;
+    isPending = false;
     port1.close();
   };
   port1.onmessage = () => {
-    if (!wanted) return;
+    if (!isPending) return;
     close();
-    then();
+    callback();
   };
   port2.postMessage(undefined);
   return close;
@@ -26,9 +26,9 @@ function scheduleTask(then: () => void): () => void {
 
 export const systemClock: RealClock = {
   now: () => performance.now(),
-  after: (delay, then) => {
-    if (delay <= 0) return scheduleTask(then);
-    const timer = setTimeout(then, delay);
+  after: (delay, callback) => {
+    if (delay <= 0) return scheduleTask(callback);
+    const timer = setTimeout(callback, delay);
     return () => clearTimeout(timer);
   },
 };

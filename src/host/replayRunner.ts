@@ -24,7 +24,7 @@ export class ReplayRunner {
   readonly #clock: RealClock;
   readonly #resume: () => void;
   /** The most recently started job. The results of earlier jobs are discarded. */
-  #last: ReplayJob | undefined;
+  #lastJob: ReplayJob | undefined;
   #inProgress: ReplayJob | undefined;
   #isClosed = false;
 
@@ -37,8 +37,8 @@ export class ReplayRunner {
 
   /** Progress of the run that is being computed; undefined while there is none. */
   get progress(): RunLoadProgress | undefined {
-    const way = this.#inProgress?.way;
-    return way === undefined ? undefined : { reached: way.run.at, end: way.end };
+    const replay = this.#inProgress?.way;
+    return replay === undefined ? undefined : { reached: replay.run.at, end: replay.end };
   }
 
   /** Progress of the search indexes that this run waits for; undefined while it waits for none. */
@@ -49,16 +49,16 @@ export class ReplayRunner {
   /** Runs the job that `plan` returns. Resolves to false if it is cancelled or superseded. */
   async go(plan: () => Promise<ReplayJob | undefined>): Promise<boolean> {
     const job = await this.#queue.take(async () => {
-      const planned = await plan();
+      const newJob = await plan();
       // The session may have closed during planning.
-      if (planned === undefined || this.#isClosed) return undefined;
-      this.#last = planned;
+      if (newJob === undefined || this.#isClosed) return undefined;
+      this.#lastJob = newJob;
       this.#inProgress = undefined;
-      if (!this.#slice(planned, FIRST_SLICE_MS)) {
-        this.#inProgress = planned;
-        return planned;
+      if (!this.#slice(newJob, FIRST_SLICE_MS)) {
+        this.#inProgress = newJob;
+        return newJob;
       }
-      await planned.arrive();
+      await newJob.arrive();
       return "arrived";
     });
     if (job === "arrived") return true;
@@ -67,7 +67,7 @@ export class ReplayRunner {
       if (!(await this.#finish(job))) return false;
       return await this.#queue.take(async () => {
         // Another job may have started and finished while this one was queued.
-        if (this.#last !== job) return false;
+        if (this.#lastJob !== job) return false;
         await job.arrive();
         return true;
       });
@@ -96,16 +96,16 @@ export class ReplayRunner {
   /** Cancels the current job and refuses new ones. */
   close(): void {
     this.#isClosed = true;
-    this.#last = undefined;
+    this.#lastJob = undefined;
     this.cancel();
   }
 
   #slice({ way, travel }: ReplayJob, budget: number): boolean {
-    const until = this.#clock.now() + budget;
-    const look = () => {
+    const deadline = this.#clock.now() + budget;
+    const shouldStop = () => {
       travel.look(way);
-      return this.#clock.now() >= until;
+      return this.#clock.now() >= deadline;
     };
-    return way.advance(everyFewEvents(look));
+    return way.advance(everyFewEvents(shouldStop));
   }
 }

@@ -26,12 +26,12 @@ export function toNeighbour({ item, score }: ScoredItem): JudgedNeighbour {
 
 /** Queries to a running replica that do not affect the run. */
 export interface ReplicaQueries {
-  /** The `k` items nearest to `query`, a vector of unit length. `exact` searches without the index. */
-  answer(query: Float32Array, k: number, exact: boolean): ReplicaSearchResult;
+  /** The `k` items nearest to `query`, a vector of unit length. `isExact` searches without the index. */
+  answer(query: Float32Array, k: number, isExact: boolean): ReplicaSearchResult;
   /** Builds the replica's search index for a slice of time, before a search needs it. */
-  buildIndex(order: IndexBuildRequest): IndexProgress;
-  /** Measures the quality of the replica's answers against exact search; `exact` answers without the index. */
-  examine(question: IndexQueries, exact: boolean): IndexEvaluation;
+  buildIndex(request: IndexBuildRequest): IndexProgress;
+  /** Measures the quality of the replica's answers against exact search; `isExact` answers without the index. */
+  examine(question: IndexQueries, isExact: boolean): IndexEvaluation;
   /** The path that a search takes through the replica's index; undefined without an index. */
   path(question: IndexQueries): SearchPath | undefined;
 }
@@ -39,7 +39,7 @@ export interface ReplicaQueries {
 export interface ReplicaHost {
   running(): readonly ReplicaId[];
   /** Starts a stopped replica from its disk alone. */
-  start(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus>;
+  start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): Promise<ReplicaStatus>;
   /** Installs a replayed replica, replacing any existing one. Takes ownership of `state`. */
   load(state: AnyReplica): Promise<void>;
   /** Stops a replica and discards its memory. */

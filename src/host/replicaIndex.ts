@@ -40,10 +40,10 @@ export interface IndexQueries {
 
 /** Builds the index of a replica for `budget` milliseconds of real time, and returns its progress. */
 export function buildIndex(state: AnyReplica, { budget, ahead }: IndexBuildRequest, clock: RealClock): IndexProgress {
-  const until = clock.now() + budget;
+  const deadline = clock.now() + budget;
   for (;;) {
     const progress = advanceIndex(state, INSERTIONS_PER_CLOCK_CHECK, ahead);
-    if (progress.done === progress.total || clock.now() >= until) return progress;
+    if (progress.done === progress.total || clock.now() >= deadline) return progress;
   }
 }
 
@@ -58,8 +58,8 @@ const exactCache = new WeakMap<AnyReplica, ExactResults>();
 function exactAnswers(state: AnyReplica, queries: readonly Embedding[], k: number): ExactResults["answers"] {
   const { high, low } = searchedStoreOf(state).digest;
   const content = [k, high, low, ...queries.flatMap(({ digestHigh, digestLow }) => [digestHigh, digestLow])].join(" ");
-  const known = exactCache.get(state);
-  if (known?.content === content) return known.answers;
+  const cached = exactCache.get(state);
+  if (cached?.content === content) return cached.answers;
   const answers = queries.map((query) => new Set(searchExactly(state, query, k).map(({ item }) => item.id)));
   exactCache.set(state, { content, answers });
   return answers;
@@ -73,18 +73,18 @@ export function evaluateIndex(
 ): IndexEvaluation {
   const search = searchesExactly ? searchExactly : searchStore;
   const answers: (readonly string[])[] = [];
-  let [found, sought] = [0, 0];
-  const asked = queries.map(createEmbedding);
-  const exact = exactAnswers(state, asked, k);
-  for (const [at, query] of asked.entries()) {
+  let [foundCount, soughtCount] = [0, 0];
+  const embeddings = queries.map(createEmbedding);
+  const exactResults = exactAnswers(state, embeddings, k);
+  for (const [index, query] of embeddings.entries()) {
     const ids = search(state, query, k).map(({ item }) => item.id);
-    const wanted = exact[at] ?? new Set();
+    const expectedIds = exactResults[index] ?? new Set();
     answers.push(ids);
-    found += ids.filter((id) => wanted.has(id)).length;
-    sought += wanted.size;
+    foundCount += ids.filter((id) => expectedIds.has(id)).length;
+    soughtCount += expectedIds.size;
   }
-  const standing = searchesExactly ? undefined : measureIndexSize(state);
-  return { standing, answers, recall: sought === 0 ? undefined : found / sought };
+  const indexSize = searchesExactly ? undefined : measureIndexSize(state);
+  return { standing: indexSize, answers, recall: soughtCount === 0 ? undefined : foundCount / soughtCount };
 }
 
 /** Returns the path that the first query takes through the index. */

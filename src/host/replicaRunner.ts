@@ -19,9 +19,9 @@ import { systemClock } from "./realClock.ts";
 import { type ReplicaQueries, type ReplicaSearchResult, toNeighbour } from "./replicaHost.ts";
 import { buildIndex, evaluateIndex, traceSearchPath } from "./replicaIndex.ts";
 
-function searchReplica(state: AnyReplica, query: Float32Array, k: number, exact: boolean): ReplicaSearchResult {
-  const found = (exact ? searchExactly : searchStore)(state, createEmbedding(query), k);
-  return { neighbours: found.map(toNeighbour), vectorCount: state.store.items.size };
+function searchReplica(state: AnyReplica, query: Float32Array, k: number, isExact: boolean): ReplicaSearchResult {
+  const results = (isExact ? searchExactly : searchStore)(state, createEmbedding(query), k);
+  return { neighbours: results.map(toNeighbour), vectorCount: state.store.items.size };
 }
 
 const queryHandlers: {
@@ -31,7 +31,7 @@ const queryHandlers: {
   ) => ReturnType<ReplicaQueries[Name]>;
 } = {
   answer: searchReplica,
-  buildIndex: (state, order) => buildIndex(state, order, systemClock),
+  buildIndex: (state, request) => buildIndex(state, request, systemClock),
   examine: evaluateIndex,
   path: traceSearchPath,
 };
@@ -48,8 +48,8 @@ export function queryReplica<Name extends keyof ReplicaQueries>(
 export class ReplicaRunner {
   #state: AnyReplica | undefined;
 
-  start(order: ReplicaStartParams, config: ClusterConfig, disk: Disk): ReplicaStatus {
-    this.#state = startReplica(order, config, disk);
+  start(startParams: ReplicaStartParams, config: ClusterConfig, disk: Disk): ReplicaStatus {
+    this.#state = startReplica(startParams, config, disk);
     return runtimeFor(this.#state).status(this.#state);
   }
 
@@ -59,7 +59,7 @@ export class ReplicaRunner {
   }
 
   run(work: ReplicaWork): WorkOutcome {
-    const state = this.#running();
+    const state = this.#requireRunning();
     const outcome = runReplica(state, work);
     return needsIndex(state) ? { ...outcome, needsIndex: true } : outcome;
   }
@@ -68,7 +68,7 @@ export class ReplicaRunner {
     name: Name,
     ...args: Parameters<ReplicaQueries[Name]>
   ): ReturnType<ReplicaQueries[Name]> {
-    return queryReplica(this.#running(), name, ...args);
+    return queryReplica(this.#requireRunning(), name, ...args);
   }
 
   /** The items of the replica, which its search index covers; undefined before it was started. */
@@ -76,7 +76,7 @@ export class ReplicaRunner {
     return this.#state && searchedStoreOf(this.#state);
   }
 
-  #running(): AnyReplica {
+  #requireRunning(): AnyReplica {
     return present(this.#state, "the state of a replica that was started");
   }
 }

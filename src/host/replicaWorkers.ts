@@ -22,7 +22,7 @@ export class ReplicaWorkers implements WorkerProvider {
 
   /** Makes a worker for a replica. Returns at once; the worker's script may still be loading. */
   make(id: ReplicaId): WorkerPort {
-    return this.#connect((...work) => launchWorker(nameOf(id), ...work));
+    return this.#connect((...args) => launchWorker(nameOf(id), ...args));
   }
 
   async spawn(id: ReplicaId): Promise<WorkerPort> {
@@ -35,17 +35,17 @@ export class ReplicaWorkers implements WorkerProvider {
    */
   async spawnOn(id: MachineId): Promise<WorkerPort> {
     const machine = this.#machines.get(id) ?? this.#newMachine(id);
-    return this.#connect((...work) => machine.serve(...work));
+    return this.#connect((...args) => machine.serve(...args));
   }
 
   #connect(begin: RetryingWorker["serve"]): WorkerPort {
     this.#lastId += 1;
-    const number = this.#lastId;
+    const workerId = this.#lastId;
     const { port1, port2 } = new MessageChannel();
-    const report = (reason: string) => this.#report(number, reason);
-    this.#workers.set(number, begin({ part: "replica", port: port2 }, [port2], report));
+    const report = (reason: string) => this.#report(workerId, reason);
+    this.#workers.set(workerId, begin({ part: "replica", port: port2 }, [port2], report));
     // Tell Comlink to transfer the port, which cannot be cloned.
-    return transfer({ worker: number, port: port1 }, [port1]);
+    return transfer({ worker: workerId, port: port1 }, [port1]);
   }
 
   #newMachine(id: MachineId): RetryingWorker {

@@ -21,8 +21,8 @@ import { normaliseQuery } from "./searchComparison.ts";
 
 type Scorer = (item: Item) => number;
 
-function isSameVector(one: Embedding, other: Embedding): boolean {
-  return one.digestLow === other.digestLow && one.digestHigh === other.digestHigh;
+function isSameVector(embedding: Embedding, otherEmbedding: Embedding): boolean {
+  return embedding.digestLow === otherEmbedding.digestLow && embedding.digestHigh === otherEmbedding.digestHigh;
 }
 
 /** Scores each embedding once, however many replicas hold it. */
@@ -53,33 +53,33 @@ function getScorer(query: Embedding): Scorer {
 function embedQuery(state: ClusterState, { query, item, score }: ResultQuestion): Embedding {
   // Throws if the query is invalid.
   normaliseQuery(state, query, 1);
-  const usual = embedWithModel(
+  const queryEmbedding = embedWithModel(
     embedUserVector(state, query),
     modelInUse(state.workload, state.config.workload.clients),
   );
-  if (score === undefined || createScorer(usual)(item) === score) return usual;
-  const other = embedWithModel(embedUserVector(state, query), modelOf(usual) === 1 ? 2 : 1);
-  return createScorer(other)(item) === score ? other : usual;
+  if (score === undefined || createScorer(queryEmbedding)(item) === score) return queryEmbedding;
+  const otherEmbedding = embedWithModel(embedUserVector(state, query), modelOf(queryEmbedding) === 1 ? 2 : 1);
+  return createScorer(otherEmbedding)(item) === score ? otherEmbedding : queryEmbedding;
 }
 
 function judgeVector(truth: GroundTruth, item: Item, model: EmbeddingModel): VectorStatus {
-  const latest = truth.truth.get(item.id)?.item;
-  if (latest !== undefined && modelOf(item.embedding) !== model) return "otherModel";
-  if (latest !== undefined && isSameVector(item.embedding, itemIn(latest, model).embedding)) return "current";
+  const latestItem = truth.truth.get(item.id)?.item;
+  if (latestItem !== undefined && modelOf(item.embedding) !== model) return "otherModel";
+  if (latestItem !== undefined && isSameVector(item.embedding, itemIn(latestItem, model).embedding)) return "current";
   if (isNewerThanTruth(truth, item)) return "unacknowledged";
-  if (latest === undefined) return "deleted";
+  if (latestItem === undefined) return "deleted";
   // The conflict rule "mean" gives the average of concurrent writes the version of the last one.
-  return compareVersions(item.version, latest.version) === 0 ? "averaged" : "stale";
+  return compareVersions(item.version, latestItem.version) === 0 ? "averaged" : "stale";
 }
 
-function findContrast(others: readonly Item[], scoreOf: Scorer, ceiling: number): Item | undefined {
+function findContrast(otherItems: readonly Item[], scoreOf: Scorer, ceiling: number): Item | undefined {
   const byUnrelatedness = (item: Item) => ({ item, score: -Math.abs(scoreOf(item)) });
-  let best: Item | undefined;
-  for (const item of others) {
+  let bestItem: Item | undefined;
+  for (const item of otherItems) {
     if (scoreOf(item) >= ceiling) continue;
-    if (best === undefined || isBetter(byUnrelatedness(item), byUnrelatedness(best))) best = item;
+    if (bestItem === undefined || isBetter(byUnrelatedness(item), byUnrelatedness(bestItem))) bestItem = item;
   }
-  return best;
+  return bestItem;
 }
 
 function knowsItem(state: ClusterState, id: string): boolean {
@@ -89,28 +89,38 @@ function knowsItem(state: ClusterState, id: string): boolean {
 
 export function findResultVectors(run: AnyHostedRun, question: ResultQuestion): ResultVectors {
   const { id } = question.item;
-  const home = run.clusters.findIndex(({ state }) => knowsItem(state, id));
-  const { state } = run.clusters[home] ?? run;
+  const homeShard = run.clusters.findIndex(({ state }) => knowsItem(state, id));
+  const { state } = run.clusters[homeShard] ?? run;
   const { truth } = monitorOf(state);
   const query = embedQuery(state, question);
   const model = modelOf(query);
   const scoreOf = getScorer(query);
   const judge = (item: Item): ScoredVector => ({ item, score: scoreOf(item), status: judgeVector(truth, item, model) });
   const rankAmong = (items: readonly Item[]): RankedVector | undefined => {
-    const found = items.find((item) => item.id === id);
-    if (found === undefined) return undefined;
-    const own = judge(found);
-    return { ...own, rank: 1 + items.filter((item) => isBetter({ item, score: scoreOf(item) }, own)).length };
+    const storedItem = items.find((item) => item.id === id);
+    if (storedItem === undefined) return undefined;
+    const storedVector = judge(storedItem);
+    return {
+      ...storedVector,
+      rank: 1 + items.filter((item) => isBetter({ item, score: scoreOf(item) }, storedVector)).length,
+    };
   };
   const acknowledged = [...itemsIn(truth, model)];
-  const asked = judge(question.item);
-  const latest = rankAmong(acknowledged);
+  const resultVector = judge(question.item);
+  const latestRank = rankAmong(acknowledged);
   const copies = state.members.flatMap((member) => {
     const mirror = trySearchableMirrorOf(member);
     return mirror === undefined ? [] : { replicaId: member.id, held: rankAmong([...mirror.items.values()]) };
   });
-  const others = acknowledged.filter((item) => item.id !== id);
-  const contrast = findContrast(others, scoreOf, Math.max(asked.score, latest?.score ?? -1));
-  const shard = home < 0 ? run.shard : home;
-  return { query: query.values, shard, asked, latest, copies, contrast: contrast && judge(contrast) };
+  const otherItems = acknowledged.filter((item) => item.id !== id);
+  const contrast = findContrast(otherItems, scoreOf, Math.max(resultVector.score, latestRank?.score ?? -1));
+  const shard = homeShard < 0 ? run.shard : homeShard;
+  return {
+    query: query.values,
+    shard,
+    asked: resultVector,
+    latest: latestRank,
+    copies,
+    contrast: contrast && judge(contrast),
+  };
 }

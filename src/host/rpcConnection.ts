@@ -60,7 +60,7 @@ export class RpcConnection<Api> {
   readonly #timeoutMs: number;
   readonly #pageRuns: () => Promise<void>;
   readonly #calls = new Set<Call>();
-  #ended: RpcError | undefined;
+  #endError: RpcError | undefined;
   /** Number of calls answered so far. */
   #answers = 0;
 
@@ -94,12 +94,12 @@ export class RpcConnection<Api> {
 
   /** Why the connection ended, or undefined while it is open. */
   get ended(): RpcError | undefined {
-    return this.#ended;
+    return this.#endError;
   }
 
   /** Makes a remote call. Rejects if the connection ends before the reply arrives. */
-  call<Answer>(ask: (api: Api) => Promise<Answer>): Promise<Answer> {
-    if (this.#ended !== undefined) return Promise.reject(this.#ended);
+  call<Answer>(invoke: (api: Api) => Promise<Answer>): Promise<Answer> {
+    if (this.#endError !== undefined) return Promise.reject(this.#endError);
     return new Promise((resolve, reject) => {
       const call: Call = { reject, timer: undefined };
       this.#calls.add(call);
@@ -109,7 +109,7 @@ export class RpcConnection<Api> {
         clearTimeout(call.timer);
         this.#calls.delete(call);
       };
-      ask(this.#api).then(
+      invoke(this.#api).then(
         (answer) => {
           settle();
           resolve(answer);
@@ -124,9 +124,9 @@ export class RpcConnection<Api> {
 
   /** Closes the connection and rejects all pending and future calls. */
   end(end: DisconnectReason, reason: string): void {
-    if (this.#ended !== undefined) return;
+    if (this.#endError !== undefined) return;
     const error = new RpcError(end, `${this.#name}: ${reason}`);
-    this.#ended = error;
+    this.#endError = error;
     this.#release();
     for (const { timer, reject } of this.#calls) {
       clearTimeout(timer);

@@ -45,14 +45,14 @@ export class RunPlayer {
   readonly #clock: RealClock;
   readonly #owner: PlayerOwner;
   readonly #pacer = new Pacer();
-  #opened: OpenRun | undefined;
-  #playing = true;
+  #openRun: OpenRun | undefined;
+  #isPlaying = true;
   #isIdleWorkScheduled = false;
   #failure: Failure | undefined;
   #cancelTick: () => void = () => undefined;
   /** Prevents more than one tick from being queued. */
   #isTickQueued = false;
-  #closed = false;
+  #isClosed = false;
 
   constructor(queue: SerialQueue, clock: RealClock, owner: PlayerOwner) {
     this.#queue = queue;
@@ -61,7 +61,7 @@ export class RunPlayer {
   }
 
   get opened(): OpenRun | undefined {
-    return this.#opened;
+    return this.#openRun;
   }
 
   /** The exception that stopped the open run, if any. */
@@ -74,39 +74,39 @@ export class RunPlayer {
   }
 
   requireRun(): OpenRun {
-    if (this.#closed) throw new Error("the session is closed");
-    if (this.#opened === undefined) throw new Error("no run is open");
-    return this.#opened;
+    if (this.#isClosed) throw new Error("the session is closed");
+    if (this.#openRun === undefined) throw new Error("no run is open");
+    return this.#openRun;
   }
 
   /** Replaces the open run, without changing whether the player is paused. */
-  load(opened: OpenRun): void {
-    this.#opened = opened;
+  load(openRun: OpenRun): void {
+    this.#openRun = openRun;
     this.#failure = undefined;
     this.#scheduleIdleWork();
   }
 
   play(): void {
-    if (this.#opened !== undefined && this.#opened.run.at >= this.limit) return;
-    this.#playing = true;
+    if (this.#openRun !== undefined && this.#openRun.run.at >= this.limit) return;
+    this.#isPlaying = true;
     this.beginPacing();
   }
 
   pause(): void {
-    this.#playing = false;
+    this.#isPlaying = false;
     this.#scheduleIdleWork();
     this.#cancelTick();
   }
 
   setRate(rate: number): void {
-    const wanted = Number.isFinite(rate) ? clampPlaybackRate(rate) : this.#pacer.rate;
-    this.#pacer.begin(this.#clock.now(), this.#opened?.run.at ?? ZERO, wanted);
+    const requestedRate = Number.isFinite(rate) ? clampPlaybackRate(rate) : this.#pacer.rate;
+    this.#pacer.begin(this.#clock.now(), this.#openRun?.run.at ?? ZERO, requestedRate);
   }
 
   /** Paces the run from this moment, so that it does not try to make up for the time that it stood still. */
   beginPacing(): void {
-    if (this.#opened === undefined) return;
-    this.#pacer.begin(this.#clock.now(), this.#opened.run.at);
+    if (this.#openRun === undefined) return;
+    this.#pacer.begin(this.#clock.now(), this.#openRun.run.at);
     this.#tickIn(0);
   }
 
@@ -119,14 +119,14 @@ export class RunPlayer {
 
   /** True if the run is paused, rather than waiting for an index, and no lesson or puzzle controls its time. */
   get isPausedFreely(): boolean {
-    return !this.#playing && this.limit === NEVER;
+    return !this.#isPlaying && this.limit === NEVER;
   }
 
   /** The state of playback, as a frame reports it. */
   status(): Pick<Frame, "playing" | "playbackRate" | "reachedRate" | "failure"> {
-    const playing = this.#isMoving();
-    const reachedRate = playing ? this.#pacer.reachedRate(this.#clock.now(), this.#opened?.run.at ?? ZERO) : 0;
-    return { playing, playbackRate: this.#pacer.rate, reachedRate, failure: this.#failure };
+    const isPlaying = this.#isMoving();
+    const reachedRate = isPlaying ? this.#pacer.reachedRate(this.#clock.now(), this.#openRun?.run.at ?? ZERO) : 0;
+    return { playing: isPlaying, playbackRate: this.#pacer.rate, reachedRate, failure: this.#failure };
   }
 
   /** Calls `work`. An exception stops the run and is reported in the next frame. */
@@ -148,12 +148,12 @@ export class RunPlayer {
   }
 
   close(): void {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#cancelTick();
   }
 
   #isMoving(): boolean {
-    return this.#playing && this.#failure === undefined && !this.#owner.isSuspended();
+    return this.#isPlaying && this.#failure === undefined && !this.#owner.isSuspended();
   }
 
   /**
@@ -165,19 +165,19 @@ export class RunPlayer {
     const began = this.#clock.now();
     const target = earlier(this.#pacer.targetAt(began, run.at), this.limit);
     const shouldStop = () => (shouldYield && this.#queue.contended) || this.#clock.now() - began >= budget;
-    const arrived = await this.guard(run, async () => {
-      const there = await run.advance(target, shouldStop);
-      if (!there) await run.settle();
-      return there;
+    const hasArrived = await this.guard(run, async () => {
+      const isThere = await run.advance(target, shouldStop);
+      if (!isThere) await run.settle();
+      return isThere;
     });
     this.#pacer.note(this.#clock.now(), run.at);
     if (run.at >= this.limit) this.pause();
-    if (arrived === true && !this.#queue.contended) this.#opened?.travel.catchUp(run.at, CHECKPOINT_BUDGET_MS);
-    this.#tickIn(arrived === true ? TICK_MS : 0);
+    if (hasArrived === true && !this.#queue.contended) this.#openRun?.travel.catchUp(run.at, CHECKPOINT_BUDGET_MS);
+    this.#tickIn(hasArrived === true ? TICK_MS : 0);
   }
 
   #tickIn(delay: number): void {
-    if (this.#closed || this.#isTickQueued || !this.#isMoving()) return;
+    if (this.#isClosed || this.#isTickQueued || !this.#isMoving()) return;
     this.#cancelTick();
     this.#cancelTick = this.#clock.after(delay, () => void this.#tick());
   }
@@ -186,19 +186,19 @@ export class RunPlayer {
     this.#isTickQueued = true;
     await this.#queue.take(async () => {
       this.#isTickQueued = false;
-      if (!this.#closed && this.#opened !== undefined) await this.#catchUp(this.#opened.run, SLICE_MS, true);
+      if (!this.#isClosed && this.#openRun !== undefined) await this.#catchUp(this.#openRun.run, SLICE_MS, true);
     });
   }
 
   /** Schedules index building and checkpointing for while the run is paused. */
   #scheduleIdleWork(): void {
-    if (this.#isIdleWorkScheduled || this.#closed) return;
+    if (this.#isIdleWorkScheduled || this.#isClosed) return;
     this.#isIdleWorkScheduled = true;
     this.#clock.after(IDLE_WORK_DELAY_MS, () => {
       void this.#queue.take(async () => {
         this.#isIdleWorkScheduled = false;
-        if (this.#closed || this.#opened === undefined || this.#isMoving() || this.#failure !== undefined) return;
-        const { run, travel } = this.#opened;
+        if (this.#isClosed || this.#openRun === undefined || this.#isMoving() || this.#failure !== undefined) return;
+        const { run, travel } = this.#openRun;
         const end = this.#clock.now() + SLICE_MS;
         const isBuilt = await this.guard(run, () => run.buildIndexes(() => this.#clock.now() >= end));
         if (isBuilt !== true || !travel.catchUp(travel.travelled(run, run.shard).end, SLICE_MS))

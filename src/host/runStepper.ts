@@ -63,7 +63,7 @@ export class RunStepper {
   readonly #getDataset: (inputs: RunInputs) => DatasetContent;
   #follower: ItemFollower | undefined;
   /** Where the last step led. */
-  #last: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
+  #lastStep: (ShownMoment & { readonly step: ClusterStep | undefined }) | undefined;
   /** Where the user began to step. Back stops there too, although it may lie between two steps. */
   #origin: RunMoment | undefined;
   /** Where Next step last found nothing. */
@@ -103,40 +103,41 @@ export class RunStepper {
 
   async #planClusterStep(
     source: StepSource<ClusterStep>,
-    shown: ShownMoment,
+    shownMoment: ShownMoment,
     search: StepSearch,
   ): Promise<StepPlan | undefined> {
     const step = await findStep(source, search);
     const plan = step && { to: toDestination(step), step };
-    if (!isSameMoment(this.#last, shown)) this.#origin = search.direction === "next" ? shown.moment : undefined;
-    if (search.direction === "next" || shown.moment.events === 0) return plan;
+    if (!isSameMoment(this.#lastStep, shownMoment))
+      this.#origin = search.direction === "next" ? shownMoment.moment : undefined;
+    if (search.direction === "next" || shownMoment.moment.events === 0) return plan;
     const origin = this.#origin;
-    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shown.moment);
+    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shownMoment.moment);
     return isBetween ? { to: origin } : (plan ?? { to: ZERO });
   }
 
   /** Call this before the first frame at the plan's destination. */
-  arrive({ step }: StepPlan, shown: ShownMoment): void {
-    this.#last = { ...shown, step };
+  arrive({ step }: StepPlan, shownMoment: ShownMoment): void {
+    this.#lastStep = { ...shownMoment, step };
   }
 
   annotate(frame: Frame, capture: () => ShownMoment, followedId: string | undefined): Frame {
     if (followedId === undefined || frame.failure !== undefined) this.#follower = undefined;
     if (frame.failure !== undefined || (frame.playing && followedId === undefined)) return frame;
-    const shown = capture();
-    const ended = this.#findEndedScope(shown);
-    const step = isSameMoment(this.#last, shown) ? this.#last?.step : undefined;
-    const isAtEnd = ended !== undefined && "shard" in ended;
+    const shownMoment = capture();
+    const endedScope = this.#findEndedScope(shownMoment);
+    const step = isSameMoment(this.#lastStep, shownMoment) ? this.#lastStep?.step : undefined;
+    const isAtEnd = endedScope !== undefined && "shard" in endedScope;
     const stepped: StepOutcome | undefined = !frame.playing && (step || isAtEnd) ? { step, isAtEnd } : undefined;
     if (followedId === undefined) return { ...frame, stepped };
-    const item = this.#getFollower(followedId, shown.inputs).describe(shown, FOLLOW_BUDGET_MS);
+    const item = this.#getFollower(followedId, shownMoment.inputs).describe(shownMoment, FOLLOW_BUDGET_MS);
     const followed: Frame["followed"] =
-      item && deepEqual(ended, { item: followedId }) ? { ...item, isAtEnd: true } : item;
+      item && deepEqual(endedScope, { item: followedId }) ? { ...item, isAtEnd: true } : item;
     return { ...frame, stepped, followed, isTracing: followed === undefined };
   }
 
-  #findEndedScope(shown: ShownMoment): StepScope | undefined {
-    return isSameMoment(this.#end, shown) ? this.#end?.scope : undefined;
+  #findEndedScope(shownMoment: ShownMoment): StepScope | undefined {
+    return isSameMoment(this.#end, shownMoment) ? this.#end?.scope : undefined;
   }
 
   #getFollower(id: string, inputs: RunInputs): ItemFollower {

@@ -40,8 +40,8 @@ export type SearchableRun = Pick<HostedRun, "look" | "isExact">;
 
 function searchGroundTruth(state: ClusterState, query: Float32Array, k: number): readonly JudgedNeighbour[] {
   const model = modelInUse(state.workload, state.config.workload.clients);
-  const asked = model === 1 ? createEmbedding(query) : { ...createEmbedding(query), model };
-  return nearestOfTruth(monitorOf(state).truth, asked, k).map(toNeighbour);
+  const queryEmbedding = model === 1 ? createEmbedding(query) : { ...createEmbedding(query), model };
+  return nearestOfTruth(monitorOf(state).truth, queryEmbedding, k).map(toNeighbour);
 }
 
 /**
@@ -53,15 +53,19 @@ function classifyMissingItems(
   { acknowledged, truth, k }: SearchContext,
   { neighbours }: ReplicaSearchResult,
 ): Pick<ReplicaAnswer, "unanswered" | "unconfirmed" | "older"> {
-  const answered = new Set(neighbours.map(({ id }) => id));
-  const absent = truth.filter(({ id }) => !answered.has(id));
+  const answeredIds = new Set(neighbours.map(({ id }) => id));
+  const absent = truth.filter(({ id }) => !answeredIds.has(id));
   const mirror = absent.length === 0 ? undefined : trySearchableMirrorOf(member);
   if (mirror === undefined) return {};
-  const held = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, member.disk, item);
+  const presenceOf = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, member.disk, item);
   const isUnconfirmed = (neighbour: Neighbour) => isNewerThanTruth(acknowledged, neighbour);
-  const unanswered = absent.filter((item) => held(item) === "held").map(({ id }) => id);
-  const older = absent.filter((item) => held(item) === "lacking" && mirror.items.has(item.id)).map(({ id }) => id);
-  const unconfirmed = displacedByNewerWrites({ best: truth, k, neighbours, isUnconfirmed, held }).map(({ id }) => id);
+  const unanswered = absent.filter((item) => presenceOf(item) === "held").map(({ id }) => id);
+  const older = absent
+    .filter((item) => presenceOf(item) === "lacking" && mirror.items.has(item.id))
+    .map(({ id }) => id);
+  const unconfirmed = displacedByNewerWrites({ best: truth, k, neighbours, isUnconfirmed, held: presenceOf }).map(
+    ({ id }) => id,
+  );
   return {
     ...(unanswered.length === 0 ? {} : { unanswered }),
     ...(unconfirmed.length === 0 ? {} : { unconfirmed }),
@@ -81,12 +85,12 @@ function findSupersededItems(
   acknowledged: GroundTruth,
   { neighbours }: ReplicaSearchResult,
 ): Pick<ReplicaAnswer, "replaced"> {
-  const replaced = neighbours.filter((neighbour) => {
-    const known = acknowledged.truth.get(neighbour.id);
-    const isLater = known !== undefined && compareVersions(neighbour.version, known.version) > 0;
+  const replacedItems = neighbours.filter((neighbour) => {
+    const itemTruth = acknowledged.truth.get(neighbour.id);
+    const isLater = itemTruth !== undefined && compareVersions(neighbour.version, itemTruth.version) > 0;
     return isLater && !isNewerThanTruth(acknowledged, neighbour);
   });
-  return replaced.length === 0 ? {} : { replaced: replaced.map(({ id }) => id) };
+  return replacedItems.length === 0 ? {} : { replaced: replacedItems.map(({ id }) => id) };
 }
 
 function findUnsearchableItems(
@@ -110,14 +114,14 @@ function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAn
 
 async function searchReplica(
   state: ClusterState,
-  stores: SearchableRun,
+  searchableRun: SearchableRun,
   member: Member,
   context: SearchContext,
 ): Promise<ReplicaAnswer> {
   const { id: replicaId, alive } = member;
-  const behind = countEntriesBehind(state, member);
-  if (!alive) return { replicaId, alive, neighbours: [], vectorCount: 0, ...behind };
-  const answer = await stores.look(replicaId, "answer", context.query, context.k, stores.isExact);
+  const lag = countEntriesBehind(state, member);
+  if (!alive) return { replicaId, alive, neighbours: [], vectorCount: 0, ...lag };
+  const answer = await searchableRun.look(replicaId, "answer", context.query, context.k, searchableRun.isExact);
   return {
     replicaId,
     alive,
@@ -125,7 +129,7 @@ async function searchReplica(
     ...classifyMissingItems(member, context, answer),
     ...findUnsearchableItems(member, context, answer),
     ...findSupersededItems(context.acknowledged, answer),
-    ...behind,
+    ...lag,
   };
 }
 
@@ -147,7 +151,7 @@ export function normaliseQuery(state: ClusterState, values: Float32Array, k: num
 /** Asks every replica for the `k` items nearest to `values`, and compares the answers with the right one. */
 export async function compareSearch(
   state: ClusterState,
-  stores: SearchableRun,
+  searchableRun: SearchableRun,
   values: Float32Array,
   k: number,
 ): Promise<SearchComparison> {
@@ -156,17 +160,17 @@ export async function compareSearch(
   const { truth: acknowledged } = monitorOf(state);
   const context = { acknowledged, query, k, truth };
   const answers = await Promise.all(
-    remainingReplicas(state).map((member) => searchReplica(state, stores, member, context)),
+    remainingReplicas(state).map((member) => searchReplica(state, searchableRun, member, context)),
   );
   const ids = new Set([truth, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
   const lossOf = createLossLookup(state, acknowledged);
-  const standing = [...ids].flatMap((id) => {
-    const known = acknowledged.truth.get(id);
-    if (known === undefined) return [];
-    const { version, item, write } = known;
+  const itemStates = [...ids].flatMap((id) => {
+    const itemTruth = acknowledged.truth.get(id);
+    if (itemTruth === undefined) return [];
+    const { version, item, write } = itemTruth;
     const loss = lossOf(write);
-    const standing = { id, version, deleted: item === undefined, lost: loss === "lost", atRisk: loss === "atRisk" };
-    return [item === undefined ? standing : { ...standing, payload: item.payload }];
+    const itemState = { id, version, deleted: item === undefined, lost: loss === "lost", atRisk: loss === "atRisk" };
+    return [item === undefined ? itemState : { ...itemState, payload: item.payload }];
   });
-  return { at: state.now, k, truth, answers, standing };
+  return { at: state.now, k, truth, answers, standing: itemStates };
 }

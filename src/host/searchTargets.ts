@@ -12,24 +12,31 @@ import type { ShardedWorld } from "../model/shards/state.ts";
 const MAX_TIMERS = 32;
 
 function listAttempts(client: ClientState, question: ReadQuery, now: Micros, config: RunConfig): readonly ReplicaId[] {
-  const copy: ClientState = structuredClone({ ...client, open: [], unknown: [], pendingRetries: [] });
-  const effects = [...stepClient(copy, { kind: "ask", ask: { kind: "read", question } }, now, config)];
-  for (let timers = 0; timers < MAX_TIMERS && copy.open.length > 0; timers += 1)
-    effects.push(...stepClient(copy, { kind: "timer" }, later(now, nextClientTimerAt(copy)), config));
+  const clientCopy: ClientState = structuredClone({ ...client, open: [], unknown: [], pendingRetries: [] });
+  const effects = [...stepClient(clientCopy, { kind: "ask", ask: { kind: "read", question } }, now, config)];
+  for (let timers = 0; timers < MAX_TIMERS && clientCopy.open.length > 0; timers += 1)
+    effects.push(...stepClient(clientCopy, { kind: "timer" }, later(now, nextClientTimerAt(clientCopy)), config));
   return effects.flatMap((effect) => (effect.kind === "send" ? effect.to : []));
 }
 
-/** For each shard, the replicas that the client would try if none of them answered. Empty unless the shard is `asked`. */
+/** For each shard, the replicas that the client would try if none of them answered. Empty unless the shard is `askedShards`. */
 export function predictTargets(
   { state, clusters }: ShardedWorld,
   id: ClientId,
   question: ReadQuery,
-  asked: readonly number[],
+  askedShards: readonly number[],
 ): readonly (readonly ReplicaId[])[] {
-  const copies = clusters.map(({ clients, config }) => ({ config, clients: clients.map((client) => ({ ...client })) }));
-  chooseReplicas({ state: { ...state, routing: structuredClone(state.routing) }, clusters: copies }, id, asked);
-  return copies.map(({ clients, config }, shard) => {
+  const clusterCopies = clusters.map(({ clients, config }) => ({
+    config,
+    clients: clients.map((client) => ({ ...client })),
+  }));
+  chooseReplicas(
+    { state: { ...state, routing: structuredClone(state.routing) }, clusters: clusterCopies },
+    id,
+    askedShards,
+  );
+  return clusterCopies.map(({ clients, config }, shard) => {
     const client = clients[clientSlotOf(id)];
-    return client !== undefined && asked.includes(shard) ? listAttempts(client, question, state.now, config) : [];
+    return client !== undefined && askedShards.includes(shard) ? listAttempts(client, question, state.now, config) : [];
   });
 }

@@ -95,11 +95,11 @@ export class HostedSession implements ControllableSession {
   readonly inputs: ClusterSession["inputs"] = () =>
     this.#queue.take(async () => this.#player.requireRun().run.inputs());
   readonly #previews = new PreviewCache();
-  readonly ask: QueryRun = (question, ...about) =>
-    this.#previews.answers[question]?.(...about) ??
+  readonly ask: QueryRun = (question, ...args) =>
+    this.#previews.answers[question]?.(...args) ??
     // Once the code is there, a query must join the queue at once, ahead of any later command.
-    this.#getQueries()?.[question](...about) ??
-    loadQueryCode().then(() => this.ask(question, ...about));
+    this.#getQueries()?.[question](...args) ??
+    loadQueryCode().then(() => this.ask(question, ...args));
 
   constructor(parts: SessionOptions) {
     const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, runsBefore = 0 } = parts;
@@ -150,18 +150,22 @@ export class HostedSession implements ControllableSession {
   }
 
   async seek(to: SeekDestination): Promise<boolean> {
-    return (await this.#seek((travel, run) => travel.way(this.#clampToLimit(to), run.held))) !== "given up";
+    return (await this.#seek((navigator, run) => navigator.way(this.#clampToLimit(to), run.held))) !== "given up";
   }
 
-  seekNext(next: SeekableEvent, until: Micros): Promise<SeekResult> {
-    return this.#seek((travel, run) =>
-      travel.way({ next, after: capturePosition(run).clusters, until: earlier(until, this.#player.limit) }),
+  seekNext(target: SeekableEvent, endTime: Micros): Promise<SeekResult> {
+    return this.#seek((navigator, run) =>
+      navigator.way({
+        next: target,
+        after: capturePosition(run).clusters,
+        until: earlier(endTime, this.#player.limit),
+      }),
     );
   }
 
   /** Pauses, runs the replay that `find` returns, and shows the result if the target was found. */
-  async #seek(find: (travel: RunNavigator, run: AnyHostedRun) => Replay, onShown?: () => void): Promise<SeekResult> {
-    let found: SeekResult = "given up";
+  async #seek(find: (navigator: RunNavigator, run: AnyHostedRun) => Replay, onShown?: () => void): Promise<SeekResult> {
+    let result: SeekResult = "given up";
     this.#seeks += 1;
     const seek = this.#seeks;
     await this.#startReplay(async () => {
@@ -169,17 +173,17 @@ export class HostedSession implements ControllableSession {
       if (seek !== this.#seeks) return undefined;
       this.#player.pause();
       await loadCheckpointCode();
-      const way = find(travel, run);
+      const replay = find(travel, run);
       const { inputs } = run.inputs();
       const arrive = async () => {
-        found = way.hasFound ? "found" : "nothing";
-        if (!way.hasFound) return;
-        this.#show(inputs, way, travel);
+        result = replay.hasFound ? "found" : "nothing";
+        if (!replay.hasFound) return;
+        this.#openReplayedRun(inputs, replay, travel);
         onShown?.();
       };
-      return { way, travel, arrive };
+      return { way: replay, travel, arrive };
     });
-    return found;
+    return result;
   }
 
   async stepBack(): Promise<void> {
@@ -197,13 +201,13 @@ export class HostedSession implements ControllableSession {
     }));
     const { timeline } = await this.#player.requireRun().travel.loadCheckpointer();
     const plan = await stepper.plan({ ...start, direction, scope, timeline, limit: this.#player.limit });
-    const now = await this.#queue.take(async () => this.#captureMoment());
+    const moment = await this.#queue.take(async () => this.#captureMoment());
     const isOvertaken = seeks !== this.#seeks || this.#player.status().playing;
-    if (isOvertaken || now.inputs !== start.shown.inputs || now.moment.hash !== start.shown.moment.hash)
+    if (isOvertaken || moment.inputs !== start.shown.inputs || moment.moment.hash !== start.shown.moment.hash)
       return "given up";
     if (plan === undefined) return "nothing";
     return await this.#seek(
-      (travel, run) => travel.way(plan.to, run.held),
+      (navigator, run) => navigator.way(plan.to, run.held),
       () => stepper.arrive(plan, this.#captureMoment()),
     );
   }
@@ -234,11 +238,11 @@ export class HostedSession implements ControllableSession {
 
   async preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
     const { workload } = inputs.config;
-    const order = { key, inputs, at, span, runId: this.#runId, shard: this.#player.opened?.run.shard ?? 0 };
+    const request = { key, inputs, at, span, runId: this.#runId, shard: this.#player.opened?.run.shard ?? 0 };
     await this.#loadDataset?.(workload.dataset);
     const dataset = this.#datasetByName(workload.dataset, workload.embedding);
-    const preview = await (await previews.load()).computePreview({ ...order, dataset }, this.#host, this.#clock);
-    if (order.runId === this.#runId && order.shard === (this.#player.opened?.run.shard ?? 0))
+    const preview = await (await previews.load()).computePreview({ ...request, dataset }, this.#host, this.#clock);
+    if (request.runId === this.#runId && request.shard === (this.#player.opened?.run.shard ?? 0))
       this.#previews.keep(key, preview);
   }
 
@@ -260,12 +264,12 @@ export class HostedSession implements ControllableSession {
     this.#replayRunner.cancel();
   }
 
-  async #takeOver(inputs: RunInputs, way: Replay, travel: RunNavigator): Promise<void> {
-    if (!travel.isBranch) this.#runId += 1;
+  async #takeOver(inputs: RunInputs, replay: Replay, navigator: RunNavigator): Promise<void> {
+    if (!navigator.isBranch) this.#runId += 1;
     this.#player.limit = NEVER;
     this.#previews.clear();
-    const run = this.#show(inputs, way, travel);
-    freeOtherIndexes(way.run);
+    const run = this.#openReplayedRun(inputs, replay, navigator);
+    freeOtherIndexes(replay.run);
     if (inputs.config.shards === undefined) this.#shardHosts.close();
     else await Promise.all(this.#host.running().map((id) => this.#host.stop(id)));
     await this.#player.guard(run, () => run.handOver());
@@ -273,13 +277,13 @@ export class HostedSession implements ControllableSession {
   }
 
   /** Makes the replayed run the open one. Its replicas stay in this thread until it advances. */
-  #show(inputs: RunInputs, way: Replay, travel: RunNavigator): AnyHostedRun {
+  #openReplayedRun(inputs: RunInputs, replay: Replay, navigator: RunNavigator): AnyHostedRun {
     const run: AnyHostedRun =
-      shardedModule.loaded?.hostShardedRun(this.#shardHosts, this.#scheduling, inputs, way.run) ??
-      new HostedRun(this.#host, this.#scheduling, inputs, way.run);
+      shardedModule.loaded?.hostShardedRun(this.#shardHosts, this.#scheduling, inputs, replay.run) ??
+      new HostedRun(this.#host, this.#scheduling, inputs, replay.run);
     run.showShard?.(this.#selectedShard);
-    travel.arrived(run);
-    this.#player.load({ run, travel });
+    navigator.arrived(run);
+    this.#player.load({ run, travel: navigator });
     return run;
   }
 
@@ -321,7 +325,7 @@ export class HostedSession implements ControllableSession {
       const { run, travel } = this.#player.requireRun();
       if (this.#replayRunner.progress !== undefined)
         return rejectCommand("Another run is being computed. Wait, or cancel it.");
-      const take = async () => {
+      const execute = async () => {
         const outcome = await run.command(command, () => travel.commanded(run), shard);
         if (!outcome.taken) return outcome;
         const { at } = outcome.recorded;
@@ -330,7 +334,7 @@ export class HostedSession implements ControllableSession {
         if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(after(at, micros(1)));
         return outcome;
       };
-      const outcome = this.#player.failure === undefined ? await this.#player.guard(run, take) : undefined;
+      const outcome = this.#player.failure === undefined ? await this.#player.guard(run, execute) : undefined;
       return outcome ?? rejectCommand("The run has stopped. Restart it to continue.");
     };
     this.#endPreview();

@@ -10,21 +10,21 @@ import type { ReplicaHost } from "./replicaHost.ts";
 export type ShardHostFactory = (machineOf: (replica: ReplicaId) => MachineId) => ReplicaHost;
 
 export class ShardHosts {
-  readonly #make: ShardHostFactory | undefined;
+  readonly #createHost: ShardHostFactory | undefined;
   /** The placement table of the hosted cluster. */
   #state: { readonly table: PlacementTable } = { table: [] };
   #hosts: readonly ReplicaHost[] = [];
   /** For each shard, the machine on which each replica last started. */
   #placements: readonly Map<ReplicaId, MachineId>[] = [];
 
-  constructor(make: ShardHostFactory | undefined) {
-    this.#make = make;
+  constructor(createHost: ShardHostFactory | undefined) {
+    this.#createHost = createHost;
   }
 
   /** Returns one host per shard, reusing the current hosts if possible. Throws if there is no factory. */
   of({ sharded: { state } }: ShardedRun): readonly ReplicaHost[] {
-    const make = this.#make;
-    if (make === undefined) throw new Error("a sharded cluster cannot run here");
+    const createHost = this.#createHost;
+    if (createHost === undefined) throw new Error("a sharded cluster cannot run here");
     this.#state = state;
     const isInPlace = (host: ReplicaHost, shard: number) =>
       host.running().every((replica) => {
@@ -36,12 +36,12 @@ export class ShardHosts {
     if (this.#hosts.length === state.table.length && this.#hosts.every(isInPlace)) return this.#hosts;
     this.close();
     this.#state = state;
-    const places = state.table.map(() => new Map<ReplicaId, MachineId>());
-    this.#placements = places;
-    this.#hosts = places.map((own, shard) =>
-      make((replica) => {
+    const placements = state.table.map(() => new Map<ReplicaId, MachineId>());
+    this.#placements = placements;
+    this.#hosts = placements.map((placement, shard) =>
+      createHost((replica) => {
         const machine = present(machinesOfShard(this.#state.table, shard)[slotOf(replica)], "a copy's machine");
-        own.set(replica, machine);
+        placement.set(replica, machine);
         return machine;
       }),
     );

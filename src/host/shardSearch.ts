@@ -24,13 +24,13 @@ export async function compareShards(
   const comparisons = await Promise.all(
     clusters.map((cluster, shard) => compareSearch(cluster, present(runs[shard], "a shard"), values, k)),
   );
-  const asked = searchedShards(sharded, values);
-  const omitted = listOmittedShards(state, client, state.now, asked);
-  const targets = predictTargets(sharded, client, { kind: "search", query: createEmbedding(values), k }, asked);
+  const askedShards = searchedShards(sharded, values);
+  const omittedShards = listOmittedShards(state, client, state.now, askedShards);
+  const targets = predictTargets(sharded, client, { kind: "search", query: createEmbedding(values), k }, askedShards);
   const shards = comparisons.map(
     (comparison, shard): ShardComparison => ({
       shard,
-      exclusion: omitted.includes(shard) ? "omitted" : asked.includes(shard) ? undefined : "notAsked",
+      exclusion: omittedShards.includes(shard) ? "omitted" : askedShards.includes(shard) ? undefined : "notAsked",
       targets: targets[shard] ?? [],
       names: listReplicaNames(state, shard),
       facts: buildReadFacts(present(clusters[shard], "a shard")),
@@ -41,9 +41,9 @@ export async function compareShards(
 }
 
 /** The items of the search with this number; undefined unless it is the last one that a command sent. */
-export function findMergedItems({ state, clusters }: ShardedWorld, number: number): MergedItems | undefined {
+export function findMergedItems({ state, clusters }: ShardedWorld, searchNumber: number): MergedItems | undefined {
   const { commandedTruth, lastCommanded } = state;
-  if (commandedTruth?.number !== number || lastCommanded?.number !== number) return undefined;
+  if (commandedTruth?.number !== searchNumber || lastCommanded?.number !== searchNumber) return undefined;
   const ids = new Set(lastCommanded.neighbours.map(({ id }) => id));
   const hits = clusters.flatMap((cluster) => monitorOf(cluster).searches.at(-1)?.neighbours ?? []);
   return { returned: hits.flatMap(({ id, item }) => (item && ids.has(id) ? item : [])), best: commandedTruth.best };

@@ -30,8 +30,8 @@ export interface SimulationApi {
   readonly session: Omit<ControllableSession, "pull" | "open" | "command"> & Pick<HostedSession, "record">;
   /** `table` holds the user's imported vectors, if the run needs them and this worker does not have them yet. */
   open(inputs: RunInputs, to: SeekDestination, table?: LoadedTable): Promise<boolean>;
-  /** Returns the current frame as a delta. `known` is the number of the last frame received, or 0. */
-  pull(known: number, followedId?: string): Promise<FrameDelta>;
+  /** Returns the current frame as a delta. `knownFrameNumber` is the number of the last frame received, or 0. */
+  pull(knownFrameNumber: number, followedId?: string): Promise<FrameDelta>;
   /** Called when a replica's worker raised an `error` event, with the worker's number. */
   workerBroke(worker: number, reason: string): Promise<void>;
   /** Number of calls to replicas without an answer yet; for tests. */
@@ -66,17 +66,17 @@ export function serveSimulation({ supply, service, ready, lookahead, runsBefore 
   }
   let vectors: readonly Float32Array[] = [];
   const data = new WorkerDatasets({
-    adopt: (own) => {
-      vectors = [...own];
-      for (const each of hosts) each.adopt(vectors);
+    adopt: (vectorsToAdopt) => {
+      vectors = [...vectorsToAdopt];
+      for (const portHost of hosts) portHost.adopt(vectors);
     },
   });
   const hostShard: ShardHostFactory = (machineOf) => {
-    const spawn = (copy: ReplicaId) => page.spawnOn(machineOf(copy));
-    const made = new ShardHost({ ...page, spawn });
-    made.adopt(vectors);
-    hosts.add(made);
-    return made;
+    const spawn = (replica: ReplicaId) => page.spawnOn(machineOf(replica));
+    const shardHost = new ShardHost({ ...page, spawn });
+    shardHost.adopt(vectors);
+    hosts.add(shardHost);
+    return shardHost;
   };
   const session = new HostedSession({
     host,
@@ -90,9 +90,9 @@ export function serveSimulation({ supply, service, ready, lookahead, runsBefore 
   const api: SimulationApi = {
     session,
     open: (inputs, to, table) => data.during(inputs.config.workload, table, () => session.open(inputs, to)),
-    pull: async (known, followedId) => frames.news(await session.pull(followedId), known),
+    pull: async (knownFrameNumber, followedId) => frames.news(await session.pull(followedId), knownFrameNumber),
     workerBroke: async (worker, reason) => {
-      for (const each of hosts) each.workerBroke(worker, reason);
+      for (const portHost of hosts) portHost.workerBroke(worker, reason);
     },
     callsInFlight: async () => [...hosts].reduce((calls, { inFlight }) => calls + inFlight, 0),
   };

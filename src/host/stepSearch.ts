@@ -37,7 +37,7 @@ export function findHorizon({ commands }: Timeline["inputs"], { at }: RunPositio
 function orderSteps<Step extends ShardStep>(steps: readonly Step[]): readonly Step[] {
   return steps
     .toSorted((a, b) => a.at - b.at || Number(b.isFault) - Number(a.isFault))
-    .filter(({ isFault, at }, index, all) => !isFault || all[index - 1]?.at !== at);
+    .filter(({ isFault, at }, index, allSteps) => !isFault || allSteps[index - 1]?.at !== at);
 }
 
 function isAhead({ isFault, at, shard, event }: ShardStep, position: RunPosition): boolean {
@@ -61,17 +61,17 @@ export async function findStep<Step extends ShardStep>(
       const listAhead = (): readonly Step[] => readSteps().filter((step) => isAhead(step, shown) && step.at < limit);
       const hasFound = (): boolean => listAhead().some(({ at }) => at < run.at);
       const isDone = everyFewEvents(hasFound);
-      const ahead = new Replay(inputs, dataset, later(run.at, earlier(findHorizon(inputs, shown), limit)), run);
-      await advanceInSlices(clock, (shouldStop) => ahead.advance(() => isDone() || shouldStop()) || hasFound());
+      const lookahead = new Replay(inputs, dataset, later(run.at, earlier(findHorizon(inputs, shown), limit)), run);
+      await advanceInSlices(clock, (shouldStop) => lookahead.advance(() => isDone() || shouldStop()) || hasFound());
       return orderSteps(listAhead())[0];
     }
     const steps = orderSteps(readSteps().filter((step) => !isAhead(step, shown)));
-    const last = steps.at(-1);
+    const lastStep = steps.at(-1);
     // A request is recorded one microsecond after an event, which leaves the picture of that step.
     const previous =
-      last !== undefined && last.at + 1 >= shown.at && last.event === getShard(shown, last.shard).event
+      lastStep !== undefined && lastStep.at + 1 >= shown.at && lastStep.event === getShard(shown, lastStep.shard).event
         ? steps.at(-2)
-        : last;
+        : lastStep;
     if (previous !== undefined || start.totalEvents === 0) return previous;
     latestStart = 2 * start.at - shown.at;
   }

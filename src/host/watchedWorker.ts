@@ -36,10 +36,10 @@ export class WatchedWorker {
     this.#worker.postMessage(message, transferables);
   }
 
-  /** Calls `then` when the worker sends the message `word`. */
-  hear(word: string, then: () => void): void {
+  /** Calls `callback` when the worker sends the message `word`. */
+  hear(word: string, callback: () => void): void {
     this.#worker.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
-      if (data === word) then();
+      if (data === word) callback();
     });
   }
 

@@ -34,9 +34,9 @@ function getDataset(name: DatasetName): DatasetContent {
 /** Keeps imported vectors in memory for as long as an open or opening run needs them. */
 export class WorkerDatasets {
   readonly #host: Pick<PortHost, "adopt">;
-  readonly #opening = new Set<DatasetName>();
-  #open: NamedData | undefined;
-  #adopted: DatasetContent | undefined;
+  readonly #openingDatasets = new Set<DatasetName>();
+  #openData: NamedData | undefined;
+  #adoptedDataset: DatasetContent | undefined;
 
   constructor(host: Pick<PortHost, "adopt">) {
     this.#host = host;
@@ -45,10 +45,10 @@ export class WorkerDatasets {
   /** Returns a dataset and makes the host deduplicate received vectors against it. Await {@link loadDatasetCode} first. */
   readonly content = (name: DatasetName, embedding?: ShopEmbedding): DatasetContent => {
     const dataset = getDataset(name);
-    const own = embedding === "meaning" ? (dataset.byMeaning ?? dataset) : dataset;
-    if (this.#adopted !== own) {
-      this.#adopted = own;
-      this.#host.adopt(own.items.flatMap(({ drafts }) => drafts.map((draft) => draft.embedding)));
+    const variant = embedding === "meaning" ? (dataset.byMeaning ?? dataset) : dataset;
+    if (this.#adoptedDataset !== variant) {
+      this.#adoptedDataset = variant;
+      this.#host.adopt(variant.items.flatMap(({ drafts }) => drafts.map((draft) => draft.embedding)));
     }
     return dataset;
   };
@@ -57,17 +57,18 @@ export class WorkerDatasets {
   async during(run: NamedData, table: LoadedTable | undefined, open: () => Promise<boolean>): Promise<boolean> {
     const name = run.dataset;
     if (table !== undefined) registerLoadedTable(table);
-    this.#opening.add(name);
+    this.#openingDatasets.add(name);
     try {
       const isOpen = await open();
-      if (isOpen) this.#open = run;
+      if (isOpen) this.#openData = run;
       return isOpen;
     } finally {
-      this.#opening.delete(name);
-      const needed = this.#open === undefined ? [...this.#opening] : [...this.#opening, this.#open.dataset];
-      unloadAllBut(needed);
+      this.#openingDatasets.delete(name);
+      const neededDatasets =
+        this.#openData === undefined ? [...this.#openingDatasets] : [...this.#openingDatasets, this.#openData.dataset];
+      unloadAllBut(neededDatasets);
       // A failed or cancelled open may have switched datasets, so switch back to the open run's.
-      if (this.#open !== undefined) this.content(this.#open.dataset, this.#open.embedding);
+      if (this.#openData !== undefined) this.content(this.#openData.dataset, this.#openData.embedding);
     }
   }
 }

@@ -22,28 +22,28 @@ export function allowWorkerPreloading(): void {
 /** Runs several tasks in one thread. */
 class MultiTaskWorker {
   readonly worker: WatchedWorker;
-  readonly #served = new Map<number, WorkerFailureHandler>();
-  #made = 0;
+  readonly #failureHandlers = new Map<number, WorkerFailureHandler>();
+  #taskCount = 0;
 
   /** If the worker fails, `onGone` is called before each task's `onBroken`. */
   constructor(name: string, onGone: (reason: string) => void) {
     this.worker = new WatchedWorker(name, (reason) => {
       this.worker.terminate();
       onGone(reason);
-      for (const onBroken of this.#served.values()) onBroken(reason);
+      for (const onBroken of this.#failureHandlers.values()) onBroken(reason);
     });
   }
 
-  serve(order: WorkerTask, transferables: Transferable[], onBroken: WorkerFailureHandler): WorkerHandle {
-    this.#made += 1;
-    const number = this.#made;
-    this.#served.set(number, onBroken);
-    this.worker.tell({ kind: "serve", number, order }, transferables);
-    if (order.part === "loop") void preloadingAllowed.then(() => this.worker.tell({ kind: "preload" }));
+  serve(task: WorkerTask, transferables: Transferable[], onBroken: WorkerFailureHandler): WorkerHandle {
+    this.#taskCount += 1;
+    const taskNumber = this.#taskCount;
+    this.#failureHandlers.set(taskNumber, onBroken);
+    this.worker.tell({ kind: "serve", number: taskNumber, order: task }, transferables);
+    if (task.part === "loop") void preloadingAllowed.then(() => this.worker.tell({ kind: "preload" }));
     return {
       terminate: () => {
-        this.#served.delete(number);
-        this.worker.tell({ kind: "end", number });
+        this.#failureHandlers.delete(taskNumber);
+        this.worker.tell({ kind: "end", number: taskNumber });
       },
     };
   }
@@ -105,9 +105,9 @@ export class RetryingWorker {
   readonly #retryDelays = [...WORKER_RETRY_DELAYS_MS];
   readonly #tasks = new Set<PendingTask>();
   /** The most recently created worker. */
-  #own: MultiTaskWorker | undefined;
-  /** Either `#own` or the spare worker. Undefined while the script is loading. */
-  #serving: MultiTaskWorker | undefined;
+  #ownWorker: MultiTaskWorker | undefined;
+  /** Either `#ownWorker` or the spare worker. Undefined while the script is loading. */
+  #servingWorker: MultiTaskWorker | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
 
   /**
@@ -121,43 +121,43 @@ export class RetryingWorker {
     this.#start(isUrgent);
   }
 
-  serve(order: WorkerTask, transferables: Transferable[], onBroken: WorkerFailureHandler): WorkerHandle {
-    const waiting: PendingTask = { order, handedOver: transferables, onBroken };
-    this.#tasks.add(waiting);
-    if (this.#serving !== undefined) this.#begin(this.#serving, waiting);
-    return { terminate: () => this.#end(waiting) };
+  serve(task: WorkerTask, transferables: Transferable[], onBroken: WorkerFailureHandler): WorkerHandle {
+    const pendingTask: PendingTask = { order: task, handedOver: transferables, onBroken };
+    this.#tasks.add(pendingTask);
+    if (this.#servingWorker !== undefined) this.#begin(this.#servingWorker, pendingTask);
+    return { terminate: () => this.#end(pendingTask) };
   }
 
   #start(isUrgent = false): void {
-    const own = new MultiTaskWorker(this.#name, (reason) => this.#broke(own, reason));
-    this.#own = own;
-    if (isUrgent) this.#serveWith(own);
+    const ownWorker = new MultiTaskWorker(this.#name, (reason) => this.#broke(ownWorker, reason));
+    this.#ownWorker = ownWorker;
+    if (isUrgent) this.#serveWith(ownWorker);
     else {
-      own.worker.hear(SCRIPTS_LOADED, () => this.#serveWith(own));
-      own.worker.tell({ kind: "load", part: this.#part });
+      ownWorker.worker.hear(SCRIPTS_LOADED, () => this.#serveWith(ownWorker));
+      ownWorker.worker.tell({ kind: "load", part: this.#part });
     }
   }
 
   #serveWith(worker: MultiTaskWorker): void {
-    this.#serving = worker;
-    for (const waiting of this.#tasks) this.#begin(worker, waiting);
+    this.#servingWorker = worker;
+    for (const pendingTask of this.#tasks) this.#begin(worker, pendingTask);
   }
 
-  #begin(worker: MultiTaskWorker, waiting: PendingTask): void {
+  #begin(worker: MultiTaskWorker, pendingTask: PendingTask): void {
     const onBroken: WorkerFailureHandler = (reason) => {
       // This object learns that the spare worker has failed only through its tasks.
       this.#onGone();
-      waiting.onBroken(reason);
+      pendingTask.onBroken(reason);
     };
-    waiting.serving = worker.serve(waiting.order, waiting.handedOver, onBroken);
+    pendingTask.serving = worker.serve(pendingTask.order, pendingTask.handedOver, onBroken);
   }
 
-  #broke(own: MultiTaskWorker, reason: string): void {
+  #broke(ownWorker: MultiTaskWorker, reason: string): void {
     // A worker that was already serving notifies its tasks itself.
-    const isTriedAgain = this.#serving !== own && this.#tryAgain();
+    const isTriedAgain = this.#servingWorker !== ownWorker && this.#tryAgain();
     if (isTriedAgain) return;
     this.#onGone();
-    if (this.#serving !== own) for (const { onBroken } of this.#tasks) onBroken(reason);
+    if (this.#servingWorker !== ownWorker) for (const { onBroken } of this.#tasks) onBroken(reason);
   }
 
   /** Falls back to the spare worker or schedules a retry. Returns false when no retries remain. */
@@ -169,12 +169,12 @@ export class RetryingWorker {
     return true;
   }
 
-  #end(waiting: PendingTask): void {
-    if (!this.#tasks.delete(waiting)) return;
-    waiting.serving?.terminate();
+  #end(pendingTask: PendingTask): void {
+    if (!this.#tasks.delete(pendingTask)) return;
+    pendingTask.serving?.terminate();
     if (this.#tasks.size > 0) return;
     clearTimeout(this.#retryTimer);
-    this.#own?.worker.terminate();
+    this.#ownWorker?.worker.terminate();
     this.#onGone();
   }
 }
@@ -185,10 +185,10 @@ export class RetryingWorker {
  */
 export function launchWorker(
   name: string,
-  order: WorkerTask,
+  task: WorkerTask,
   transferables: Transferable[],
   onBroken: WorkerFailureHandler,
 ): WorkerHandle {
-  const isUrgent = order.part === "loop" && spare?.isReady !== true;
-  return new RetryingWorker(name, () => undefined, order.part, isUrgent).serve(order, transferables, onBroken);
+  const isUrgent = task.part === "loop" && spare?.isReady !== true;
+  return new RetryingWorker(name, () => undefined, task.part, isUrgent).serve(task, transferables, onBroken);
 }

@@ -36,8 +36,8 @@ export class WorkerPool<Task, Result> {
   readonly #jobs = new Map<string, Job<Task, Result>>();
   /** The first queue is served next, and then moves to the end. A job that several signals want is in each one's queue. */
   readonly #queues = new Map<AbortSignal, Job<Task, Result>[]>();
-  readonly #idle: PoolWorker<Task, Result>[] = [];
-  readonly #closing = new AbortController();
+  readonly #idleWorkers: PoolWorker<Task, Result>[] = [];
+  readonly #closeController = new AbortController();
   #busyWorkers = 0;
 
   constructor(capacity: number, startWorker: () => PoolWorker<Task, Result>) {
@@ -46,9 +46,9 @@ export class WorkerPool<Task, Result> {
   }
 
   /** Tasks with the same signal start in order, and different signals take turns. Aborting rejects at once. */
-  run(task: Task, signal: AbortSignal = this.#closing.signal): Promise<Result> {
+  run(task: Task, signal: AbortSignal = this.#closeController.signal): Promise<Result> {
     return new Promise((resolve, reject) => {
-      this.#closing.signal.throwIfAborted();
+      this.#closeController.signal.throwIfAborted();
       signal.throwIfAborted();
       signal.addEventListener("abort", this.#dropAborted);
       const key = JSON.stringify(task);
@@ -65,10 +65,10 @@ export class WorkerPool<Task, Result> {
 
   /** Ends the workers at once, and rejects all unfinished and later tasks. */
   close(): void {
-    this.#closing.abort(new Error("The worker pool is closed."));
+    this.#closeController.abort(new Error("The worker pool is closed."));
     this.#queues.clear();
-    for (const worker of this.#idle.splice(0)) worker.end();
-    for (const job of this.#jobs.values()) this.#fail(job, this.#closing.signal.reason);
+    for (const worker of this.#idleWorkers.splice(0)) worker.end();
+    for (const job of this.#jobs.values()) this.#fail(job, this.#closeController.signal.reason);
   }
 
   readonly #dropAborted = (): void => {
@@ -98,11 +98,11 @@ export class WorkerPool<Task, Result> {
     job.isStarted = true;
     this.#busyWorkers += 1;
     try {
-      job.worker = this.#idle.pop();
-      while (job.worker?.isAlive() === false) job.worker = this.#idle.pop();
+      job.worker = this.#idleWorkers.pop();
+      while (job.worker?.isAlive() === false) job.worker = this.#idleWorkers.pop();
       job.worker ??= this.#startWorker();
       const result = await job.worker.run(job.task);
-      if (this.#forget(job)) this.#idle.push(job.worker);
+      if (this.#forget(job)) this.#idleWorkers.push(job.worker);
       for (const { resolve } of job.requests) resolve(result);
     } catch (error) {
       this.#fail(job, error);

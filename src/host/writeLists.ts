@@ -36,12 +36,12 @@ function startCopy(inputs: RunInputs, dataset: DatasetContent): RecordedCopy {
 }
 
 /** True if the copy stands on the way to `to` in the run of `inputs`. */
-function canContinue({ run, inputs: before }: RecordedCopy, inputs: RunInputs, to: Position): boolean {
-  const taken = run.commands.length;
+function canContinue({ run, inputs: previous }: RecordedCopy, inputs: RunInputs, to: Position): boolean {
+  const executedCount = run.commands.length;
   if (run.at > to.at || run.totalEvents > to.totalEvents) return false;
-  if (before === inputs) return true;
-  const isSamePast = deepEqual(before.commands.slice(0, taken), inputs.commands.slice(0, taken));
-  return isSamePast && (inputs.commands[taken]?.at ?? NEVER) > run.at;
+  if (previous === inputs) return true;
+  const isSamePast = deepEqual(previous.commands.slice(0, executedCount), inputs.commands.slice(0, executedCount));
+  return isSamePast && (inputs.commands[executedCount]?.at ?? NEVER) > run.at;
 }
 
 function keepNewest<Write extends ListedWrite>(writes: Write[]): readonly Write[] {
@@ -55,7 +55,7 @@ export class WriteListReader {
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
   readonly #reads = new SerialQueue();
-  #copy: RecordedCopy | undefined;
+  #recordedRun: RecordedCopy | undefined;
 
   constructor(dataset: DatasetContent, clock: RealClock) {
     this.#dataset = dataset;
@@ -65,14 +65,17 @@ export class WriteListReader {
   read(inputs: RunInputs, to: Position, question: WriteListQuestion): Promise<WriteList> {
     const { shard, omittedClients = [], budgetMs = Number.POSITIVE_INFINITY } = question;
     return this.#reads.take(async () => {
-      const last = this.#copy;
-      this.#copy = last && canContinue(last, inputs, to) ? { ...last, inputs } : startCopy(inputs, this.#dataset);
-      const { run, recorders } = this.#copy;
-      if (!(await this.#advance(this.#copy, to, budgetMs))) return { reached: run.at, lost: [], failed: [] };
-      const asked = recorders.filter((_, at) => at === (shard ?? at));
-      const failed = asked.flatMap((recorder) => recorder.listFailed());
+      const recordedRun = this.#recordedRun;
+      this.#recordedRun =
+        recordedRun && canContinue(recordedRun, inputs, to)
+          ? { ...recordedRun, inputs }
+          : startCopy(inputs, this.#dataset);
+      const { run, recorders } = this.#recordedRun;
+      if (!(await this.#advance(this.#recordedRun, to, budgetMs))) return { reached: run.at, lost: [], failed: [] };
+      const selected = recorders.filter((_, index) => index === (shard ?? index));
+      const failed = selected.flatMap((recorder) => recorder.listFailed());
       return {
-        lost: keepNewest(asked.flatMap((recorder) => recorder.listLost())),
+        lost: keepNewest(selected.flatMap((recorder) => recorder.listLost())),
         failed: keepNewest(failed.filter(({ client }) => !omittedClients.includes(nameOf(client)))),
       };
     });

@@ -24,14 +24,14 @@ export const INITIAL_CUSTOMER_STATE: CustomerState = { run: null, shop: null };
  * counts use the lecturer's search.
  */
 function updateShop(customer: CustomerState, shop: PhoneShopState | null): CustomerState {
-  const { shop: before, order, search } = customer;
-  const isAsBefore = before?.search === shop?.search && before?.isTold === shop?.isTold;
-  const kept = order === "missed" ? undefined : order;
+  const { shop: previousShop, order, search } = customer;
+  const isAsBefore = previousShop?.search === shop?.search && previousShop?.isTold === shop?.isTold;
+  const keptOrder = order === "missed" ? undefined : order;
   return {
     ...customer,
     shop,
     search: isAsBefore ? search : undefined,
-    order: shop?.takesOrders === true ? kept : order && "missed",
+    order: shop?.takesOrders === true ? keptOrder : order && "missed",
   };
 }
 
@@ -52,11 +52,15 @@ export function applyRunEvent(customer: CustomerState, event: PhoneEvent): Custo
 }
 
 /** After a hash mismatch, the shop stays hidden until the phone's run matches the lecturer's again. */
-export function applyWorkerResponse(customer: CustomerState, sight: PhoneWorkerResponse): CustomerState {
-  const before = customer.sight?.checked;
-  const checked = sight.checked ?? (before?.check === "other" ? before : undefined);
-  const screen = checked?.check === "other" ? undefined : sight.screen;
-  return { ...customer, sight: { checked, screen }, order: screen?.order === undefined ? customer.order : undefined };
+export function applyWorkerResponse(customer: CustomerState, response: PhoneWorkerResponse): CustomerState {
+  const previousCheck = customer.sight?.checked;
+  const hashCheck = response.checked ?? (previousCheck?.check === "other" ? previousCheck : undefined);
+  const screen = hashCheck?.check === "other" ? undefined : response.screen;
+  return {
+    ...customer,
+    sight: { checked: hashCheck, screen },
+    order: screen?.order === undefined ? customer.order : undefined,
+  };
 }
 
 /** Returns undefined while there is no run to follow. */
@@ -65,8 +69,8 @@ export function buildWorkerRequest({ run, number, shop, search }: CustomerState)
 }
 
 export function getUnsentHashCheck({ sight, reported }: CustomerState): PhoneCheck | undefined {
-  const checked = sight?.checked;
-  return checked?.check === reported?.check && checked?.hash === reported?.hash ? undefined : checked;
+  const hashCheck = sight?.checked;
+  return hashCheck?.check === reported?.check && hashCheck?.hash === reported?.hash ? undefined : hashCheck;
 }
 
 const HASH_CHECK_ERRORS = {
@@ -77,13 +81,15 @@ const HASH_CHECK_ERRORS = {
 /** The text shown between questions, when neither the shop nor an exercise is on screen. */
 export function describeIdleScreen(
   { run, shop, sight }: CustomerState,
-  hasTurn = false,
+  hasExercise = false,
 ): Partial<Pick<VoterScreen, "title" | "more" | "foot">> {
   if (run === null) return {};
   const { check, hash } = sight?.checked ?? {};
   if (check === "other" || check === "cannot") {
-    const words = `${HASH_CHECK_ERRORS[check]} You can still vote.`;
-    return shop === null && !hasTurn ? { foot: words } : { title: "Look at your neighbour’s phone.", more: words };
+    const message = `${HASH_CHECK_ERRORS[check]} You can still vote.`;
+    return shop === null && !hasExercise
+      ? { foot: message }
+      : { title: "Look at your neighbour’s phone.", more: message };
   }
   if (shop !== null) return { title: "Opening the shop…", more: "Your phone is catching up with the simulation." };
   if (check === undefined || hash !== run.mark.stand?.hash) return {};

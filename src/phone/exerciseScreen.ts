@@ -34,16 +34,22 @@ const formatSeconds = (steps: number) => (steps / EXERCISE_STEPS_PER_SECOND).toF
 
 function buildHeader(
   player: ExerciseState,
-  turn: OfferedExercise,
+  exercise: OfferedExercise,
   press: ExercisePress | undefined,
 ): readonly [string, string] {
   if (press === undefined)
-    return [turn.isOpen || canChooseAction(player) ? turn.task : "The exercise is over.", turn.more];
-  const say = press.action === null ? undefined : turn.actions[press.action]?.say;
-  const done = say === undefined ? "You took no action." : `You chose “${say}” after ${formatSeconds(press.step)} s.`;
-  const values = player.step === turn.steps ? getCurrentMetrics(player) : undefined;
-  if (values === undefined) return [done, "Watch what happens."];
-  return [done, `At the end, ${turn.measures.map(({ label }, at) => `${label}:\u00a0${values[at]}`).join(", ")}.`];
+    return [exercise.isOpen || canChooseAction(player) ? exercise.task : "The exercise is over.", exercise.more];
+  const actionLabel = press.action === null ? undefined : exercise.actions[press.action]?.say;
+  const choiceText =
+    actionLabel === undefined
+      ? "You took no action."
+      : `You chose “${actionLabel}” after ${formatSeconds(press.step)} s.`;
+  const values = player.step === exercise.steps ? getCurrentMetrics(player) : undefined;
+  if (values === undefined) return [choiceText, "Watch what happens."];
+  return [
+    choiceText,
+    `At the end, ${exercise.measures.map(({ label }, index) => `${label}:\u00a0${values[index]}`).join(", ")}.`,
+  ];
 }
 
 function buildFooter(player: ExerciseState, { isOpen }: OfferedExercise, isLost: boolean): readonly [string, boolean] {
@@ -69,25 +75,25 @@ function getControlLabel(player: ExerciseState, { isOpen }: OfferedExercise): st
 }
 
 /** `isLost` is true while the server is unreachable. */
-export function buildExerciseScreen(player: ExerciseState, turn: OfferedExercise, isLost: boolean): ExerciseScreen {
+export function buildExerciseScreen(player: ExerciseState, exercise: OfferedExercise, isLost: boolean): ExerciseScreen {
   const [press, values] = [getChosenAction(player), getCurrentMetrics(player)];
-  const [title, more] = buildHeader(player, turn, press);
-  const [foot, warns] = buildFooter(player, turn, isLost);
-  const passed = Math.min(player.step ?? 0, turn.pressSteps);
-  const control = getControlLabel(player, turn);
+  const [title, subtitle] = buildHeader(player, exercise, press);
+  const [footerText, isWarning] = buildFooter(player, exercise, isLost);
+  const elapsedSteps = Math.min(player.step ?? 0, exercise.pressSteps);
+  const control = getControlLabel(player, exercise);
   return {
     title,
-    more,
-    cluster: (player.played?.id === turn.id && player.played.sketches[player.step ?? 0]) || [],
-    figures: turn.measures.map(({ label }, at) => ({ value: String(values?.[at] ?? "–"), label })),
-    share: passed / turn.pressSteps,
-    time: `${formatSeconds(passed)} of ${turn.pressSteps / EXERCISE_STEPS_PER_SECOND} s`,
+    more: subtitle,
+    cluster: (player.played?.id === exercise.id && player.played.sketches[player.step ?? 0]) || [],
+    figures: exercise.measures.map(({ label }, index) => ({ value: String(values?.[index] ?? "–"), label })),
+    share: elapsedSteps / exercise.pressSteps,
+    time: `${formatSeconds(elapsedSteps)} of ${exercise.pressSteps / EXERCISE_STEPS_PER_SECOND} s`,
     control,
     isReady: control === "Start",
-    actions: turn.actions.map(({ say }) => say),
+    actions: exercise.actions.map(({ say }) => say),
     chosen: press?.action ?? null,
     canPress: canChooseAction(player),
-    foot,
-    warns,
+    foot: footerText,
+    warns: isWarning,
   };
 }

@@ -25,8 +25,8 @@ export interface ExerciseState {
   readonly played?: SimulatedExercise | undefined;
 }
 
-export function createExerciseState(own: ExerciseState["own"]): ExerciseState {
-  return { turn: null, own, isCounted: false, step: undefined, isPaused: false };
+export function createExerciseState(ownAction: ExerciseState["own"]): ExerciseState {
+  return { turn: null, own: ownAction, isCounted: false, step: undefined, isPaused: false };
 }
 
 export function getChosenAction({ turn, own, practice }: ExerciseState): ExercisePress | undefined {
@@ -38,17 +38,19 @@ export function getChosenAction({ turn, own, practice }: ExerciseState): Exercis
 export function applyExerciseEvent(player: ExerciseState, event: PhoneEvent): ExerciseState {
   if (event.kind !== "turn") return player;
   const { turn, press } = event;
-  const known = turn?.id === player.turn?.id ? player : { ...createExerciseState(player.own), played: player.played };
-  const own = turn !== null && press !== null ? { turn: turn.id, press } : player.own;
-  const next = {
-    ...known,
+  const current = turn?.id === player.turn?.id ? player : { ...createExerciseState(player.own), played: player.played };
+  const ownAction = turn !== null && press !== null ? { turn: turn.id, press } : player.own;
+  const updated = {
+    ...current,
     turn,
-    own,
+    own: ownAction,
     isCounted: press !== null,
-    practice: press === null ? known.practice : undefined,
+    practice: press === null ? current.practice : undefined,
   };
   // A phone that reconnects after choosing its action skips to the outcome.
-  return getChosenAction(next) === undefined ? next : { ...next, step: next.step ?? turn?.steps, isPaused: false };
+  return getChosenAction(updated) === undefined
+    ? updated
+    : { ...updated, step: updated.step ?? turn?.steps, isPaused: false };
 }
 
 /** If time ran out without an action, the baseline run is reused. */
@@ -61,10 +63,10 @@ export function buildExerciseRequest(player: ExerciseState): ExerciseRequest | u
 export function getCurrentMetrics(player: ExerciseState): readonly number[] | undefined {
   const { turn, played, step = 0 } = player;
   if (played === undefined || played.id !== turn?.id) return undefined;
-  const [own, computed] = [buildExerciseRequest(player)?.press, played.press];
-  const isOwn = own?.action === computed?.action && own?.step === computed?.step;
+  const [ownPress, computedPress] = [buildExerciseRequest(player)?.press, played.press];
+  const isOwn = ownPress?.action === computedPress?.action && ownPress?.step === computedPress?.step;
   // The baseline run is identical up to the step of the action.
-  return isOwn || (computed === undefined && step <= (own?.step ?? 0)) ? played.readings[step] : undefined;
+  return isOwn || (computedPress === undefined && step <= (ownPress?.step ?? 0)) ? played.readings[step] : undefined;
 }
 
 /** A student who has already started may finish even after the exercise is closed. */
@@ -104,8 +106,11 @@ export function advanceExercise(player: ExerciseState): ExerciseState {
   const { turn, step, isPaused } = player;
   if (turn === null || step === undefined || isPaused || step === turn.steps) return player;
   if (canChooseAction(player) && step + 1 >= turn.pressSteps) return chooseExerciseAction(player, null);
-  const next = { ...player, step: Math.min(turn.steps, step + (canChooseAction(player) ? 1 : FAST_FORWARD_FACTOR)) };
-  return getCurrentMetrics(next) === undefined ? player : next;
+  const updated = {
+    ...player,
+    step: Math.min(turn.steps, step + (canChooseAction(player) ? 1 : FAST_FORWARD_FACTOR)),
+  };
+  return getCurrentMetrics(updated) === undefined ? player : updated;
 }
 
 /** Returns the action to keep resending until the server has it or the exercise closes. */

@@ -53,9 +53,9 @@ let clock: ReturnType<typeof setInterval> | undefined;
 
 const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
 
-const askRun = connectToRunWorker((sight) => {
-  player = { ...player, played: sight.played };
-  changeCustomer(applyWorkerResponse(customer, sight));
+const askRun = connectToRunWorker((response) => {
+  player = { ...player, played: response.played };
+  changeCustomer(applyWorkerResponse(customer, response));
 });
 
 function askWorker(): void {
@@ -66,23 +66,23 @@ function askWorker(): void {
 /** Renders the screen with the highest priority: not admitted, then a question, then an exercise, then the shop. */
 function draw(): void {
   const isFree = !voter.question && (voter.line === "open" || voter.line === "lost");
-  const turn = isFree && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
-  const screen = isFree && !turn && customer.shop && customer.run ? customer.sight?.screen : undefined;
-  requireElement("voter").hidden = screen !== undefined || turn !== null;
+  const exercise = isFree && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
+  const screen = isFree && !exercise && customer.shop && customer.run ? customer.sight?.screen : undefined;
+  requireElement("voter").hidden = screen !== undefined || exercise !== null;
   requireElement("shop").hidden = screen === undefined;
-  requireElement("turn").hidden = turn === null;
-  if (turn !== null) {
+  requireElement("turn").hidden = exercise === null;
+  if (exercise !== null) {
     renderExercise(
-      buildExerciseScreen(player, turn, voter.line === "lost"),
+      buildExerciseScreen(player, exercise, voter.line === "lost"),
       () => changePlayer(toggleExercisePlayback(player)),
       () => changePlayer(startPractice(player)),
-      (place) => changePlayer(chooseExerciseAction(player, place)),
+      (actionIndex) => changePlayer(chooseExerciseAction(player, actionIndex)),
     );
     return;
   }
   if (screen === undefined) {
     const between = describeIdleScreen(customer, player.turn !== null);
-    renderVote(buildVoterScreen(voter, between), (place) => changeVoter(selectAnswer(voter, place)));
+    renderVote(buildVoterScreen(voter, between), (answerIndex) => changeVoter(selectAnswer(voter, answerIndex)));
     return;
   }
   renderShop(screen, {
@@ -93,40 +93,40 @@ function draw(): void {
   });
 }
 
-function changeCustomer(next: CustomerState): void {
-  customer = next;
+function changeCustomer(nextState: CustomerState): void {
+  customer = nextState;
   askWorker();
   draw();
   void sendCheck();
   void sendOrder();
 }
 
-function saveToHistory(pressed: VoterState["pressed"], own: ExerciseState["own"]): void {
+function saveToHistory(pressed: VoterState["pressed"], ownAction: ExerciseState["own"]): void {
   try {
-    history.replaceState({ pressed, own }, "");
+    history.replaceState({ pressed, own: ownAction }, "");
   } catch (error) {
     // Safari throws after 100 history updates in 30 s. The answer must still be sent.
     console.error(error);
   }
 }
 
-function changeVoter(next: VoterState): void {
-  if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed)) saveToHistory(next.pressed, player.own);
-  voter = next;
+function changeVoter(nextState: VoterState): void {
+  if (JSON.stringify(nextState.pressed) !== JSON.stringify(voter.pressed)) saveToHistory(nextState.pressed, player.own);
+  voter = nextState;
   draw();
   void sendAnswer();
 }
 
-function changePlayer(next: ExerciseState): void {
-  if (next === player) return;
-  if (JSON.stringify(next.own) !== JSON.stringify(player.own)) saveToHistory(voter.pressed, next.own);
-  if (next.turn?.id !== player.turn?.id) {
+function changePlayer(nextState: ExerciseState): void {
+  if (nextState === player) return;
+  if (JSON.stringify(nextState.own) !== JSON.stringify(player.own)) saveToHistory(voter.pressed, nextState.own);
+  if (nextState.turn?.id !== player.turn?.id) {
     clearInterval(clock);
     // The exercise pauses while the phone sleeps.
-    if (next.turn)
+    if (nextState.turn)
       clock = setInterval(() => document.hidden || changePlayer(advanceExercise(player)), EXERCISE_STEP_MS);
   }
-  player = next;
+  player = nextState;
   askWorker();
   draw();
   void submitExercise();
@@ -141,13 +141,13 @@ const reconnect = connectToClassServer({
   onLost: () => changeVoter({ ...voter, line: "lost" }),
 });
 
-/** Returns a function that starts `loop`, unless it is running already. */
-function oneAtATime(loop: () => Promise<void>): () => Promise<void> {
+/** Returns a function that starts `task`, unless it is running already. */
+function oneAtATime(task: () => Promise<void>): () => Promise<void> {
   let isRunning = false;
   return async () => {
     if (isRunning) return;
     isRunning = true;
-    await loop();
+    await task();
     isRunning = false;
   };
 }
@@ -167,11 +167,11 @@ const sendAnswer = oneAtATime(async () => {
 
 /** Resends the exercise action until a server event confirms that it was counted. */
 const submitExercise = oneAtATime(async () => {
-  for (let own = getUnsentAction(player); own !== undefined; own = getUnsentAction(player)) {
-    const status = await postToClassServer("turn", own);
+  for (let ownAction = getUnsentAction(player); ownAction !== undefined; ownAction = getUnsentAction(player)) {
+    const status = await postToClassServer("turn", ownAction);
     if (status === undefined) changeVoter({ ...voter, line: "lost" });
     await pause(RESEND_INTERVAL_MS);
-    if (status !== undefined && getUnsentAction(player) === own) reconnect();
+    if (status !== undefined && getUnsentAction(player) === ownAction) reconnect();
   }
 });
 

@@ -14,7 +14,7 @@ export function renderExercise(
   screen: ExerciseScreen,
   onControl: () => void,
   onPractice: () => void,
-  onAction: (place: number) => void,
+  onAction: (actionIndex: number) => void,
 ): void {
   const { title, more, figures, time, control, actions, foot } = screen;
   renderIfChanged(requireElement("exercise-words"), [title, more], () => [
@@ -37,13 +37,13 @@ export function renderExercise(
   practice.onclick = onPractice;
   const list = requireElement("actions");
   renderIfChanged(list, actions, () =>
-    actions.map((say) => createHtmlElement("li", "", createHtmlElement("button", "", say))),
+    actions.map((label) => createHtmlElement("li", "", createHtmlElement("button", "", label))),
   );
-  for (const [place, action] of [...list.querySelectorAll("button")].entries()) {
-    action.setAttribute("aria-pressed", String(place === screen.chosen));
+  for (const [index, action] of [...list.querySelectorAll("button")].entries()) {
+    action.setAttribute("aria-pressed", String(index === screen.chosen));
     // A disabled button would lose the focus.
     action.setAttribute("aria-disabled", String(!screen.canPress));
-    action.onclick = () => onAction(place);
+    action.onclick = () => onAction(index);
   }
   renderIfChanged(requireElement("exercise-foot"), foot);
   requireElement("exercise-foot").toggleAttribute("data-warns", screen.warns);

@@ -11,20 +11,20 @@ interface ShopOptions {
   readonly onOrder: (product: number) => void;
 }
 
-function createProductImage(picture: string | undefined): Element {
-  const use = picture === undefined ? [] : [createSvgElement("use", { href: `#goods-${picture}` })];
+function createProductImage(imageName: string | undefined): Element {
+  const use = imageName === undefined ? [] : [createSvgElement("use", { href: `#goods-${imageName}` })];
   return createSvgElement("svg", { class: "goods", viewBox: "0 0 64 64", "aria-hidden": "true" }, ...use);
 }
 
-function createHeader({ name, order }: ShopScreen, wanted: ShopOptions["order"]): readonly Node[] {
+function createHeader({ name, order }: ShopScreen, orderState: ShopOptions["order"]): readonly Node[] {
   if (order === undefined) {
-    const more = wanted === "missed" ? "Ordering closed before your order arrived." : "Your order is queued.";
+    const subtitle = orderState === "missed" ? "Ordering closed before your order arrived." : "Your order is queued.";
     return [
       createHtmlElement("h1", "", name),
-      ...(wanted === undefined ? [] : [createHtmlElement("p", "quiet", more)]),
+      ...(orderState === undefined ? [] : [createHtmlElement("p", "quiet", subtitle)]),
     ];
   }
-  const words = createHtmlElement(
+  const textBlock = createHtmlElement(
     "div",
     "say",
     createHtmlElement(order.isLost ? "del" : "b", "name", order.name),
@@ -34,7 +34,7 @@ function createHeader({ name, order }: ShopScreen, wanted: ShopOptions["order"])
     "div",
     order.isLost ? "order lost" : order.isAtRisk ? "order at-risk" : "order",
     createProductImage(order.picture),
-    words,
+    textBlock,
   );
   return [createHtmlElement("h1", "", order.title), createHtmlElement("p", "quiet", order.more), card];
 }
@@ -44,14 +44,14 @@ function createProductRow(
   onOrder: ShopOptions["onOrder"] | undefined,
 ): Node {
   const worth = price === "" ? [] : [createHtmlElement("b", "price", price), " "];
-  const words = createHtmlElement(
+  const textBlock = createHtmlElement(
     "div",
     "say",
     createHtmlElement("b", "name", name),
     ...worth,
     createHtmlElement("span", "note", note),
   );
-  const row = createHtmlElement("li", mark ?? "", createProductImage(picture), words);
+  const row = createHtmlElement("li", mark ?? "", createProductImage(picture), textBlock);
   if (product === undefined || onOrder === undefined) return row;
   const button = createHtmlElement("button", "", "Order");
   button.setAttribute("aria-label", `Order ${name}`);
@@ -65,7 +65,7 @@ export function renderShop(screen: ShopScreen, { order, isLost, onSearch, onOrde
   renderIfChanged(requireElement("shop-words"), [name, screen.order, order], () => createHeader(screen, order));
   const field = requireElement("search");
   // Rebuild the options only when the search changes, so that an open dropdown is not disturbed.
-  renderIfChanged(field, search, () => searches.map((one) => new Option(one, one, false, one === search)));
+  renderIfChanged(field, search, () => searches.map((query) => new Option(query, query, false, query === search)));
   if (field instanceof HTMLSelectElement) field.onchange = () => onSearch(field.value);
   const canOrder = typeof order !== "object";
   renderIfChanged(requireElement("products"), [rows, nothing, canOrder], () =>
@@ -73,8 +73,11 @@ export function renderShop(screen: ShopScreen, { order, isLost, onSearch, onOrde
       ? rows.map((row) => createProductRow(row, canOrder ? onOrder : undefined))
       : [createHtmlElement("li", "quiet", nothing)],
   );
-  const foot = isLost ? "The connection was lost, so the shop is not updating. Reconnecting…" : screen.foot;
+  const footerText = isLost ? "The connection was lost, so the shop is not updating. Reconnecting…" : screen.foot;
   const sign = server === "" ? [] : [createHtmlElement("b", "replica", server)];
   sign[0]?.setAttribute("aria-hidden", "true");
-  renderIfChanged(requireElement("shop-foot"), [server, foot], () => [...sign, createHtmlElement("span", "say", foot)]);
+  renderIfChanged(requireElement("shop-foot"), [server, footerText], () => [
+    ...sign,
+    createHtmlElement("span", "say", footerText),
+  ]);
 }

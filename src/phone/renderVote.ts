@@ -8,11 +8,11 @@ const MAX_ANSWERS_IN_ONE_COLUMN = 5;
 
 function createHeader({ premise, title, more, verdict }: VoterScreen): readonly Node[] {
   const line = (className: string, text: string) => (text === "" ? [] : [createHtmlElement("p", className, text)]);
-  const words = [...line("", premise), createHtmlElement("h1", "", title), ...line("quiet", more)];
-  if (verdict === undefined) return words;
+  const headings = [...line("", premise), createHtmlElement("h1", "", title), ...line("quiet", more)];
+  if (verdict === undefined) return headings;
   const { said, fact, cost } = verdict;
   const lines = [...line("quiet", said), createHtmlElement("strong", "", fact), ...line("quiet", cost)];
-  return [...words, createHtmlElement("div", "verdict", ...lines)];
+  return [...headings, createHtmlElement("div", "verdict", ...lines)];
 }
 
 function createCurve({ curve, say }: AnswerButton, truth: string): Element {
@@ -37,16 +37,16 @@ function createAnswerButton(answer: AnswerButton, truth: string, onPress: () => 
   return createHtmlElement("li", "", button);
 }
 
-export function renderVote(screen: VoterScreen, onPress: (place: number) => void): void {
+export function renderVote(screen: VoterScreen, onPress: (answerIndex: number) => void): void {
   const { title, more, verdict, answers, truth, isOpen, foot, warns } = screen;
   renderIfChanged(requireElement("words"), [screen.premise, title, more, verdict], () => createHeader(screen));
   const list = requireElement("answers");
   renderIfChanged(list, [truth, answers.map(({ digit, say, curve }) => [digit, say, curve])], () =>
-    answers.map((answer, place) => createAnswerButton(answer, truth, () => onPress(place))),
+    answers.map((answer, index) => createAnswerButton(answer, truth, () => onPress(index))),
   );
   list.toggleAttribute("data-many", answers.length > MAX_ANSWERS_IN_ONE_COLUMN);
-  for (const [place, { isChosen, isDark, mark }] of answers.entries()) {
-    const button = present(list.children[place]?.firstElementChild, "an answer");
+  for (const [index, { isChosen, isDark, mark }] of answers.entries()) {
+    const button = present(list.children[index]?.firstElementChild, "an answer");
     button.setAttribute("aria-pressed", String(isChosen));
     // A disabled button would lose the focus.
     button.setAttribute("aria-disabled", String(!isOpen));

@@ -19,7 +19,7 @@ export interface PhoneListener {
 export function connectToClassServer({ onEvent, onLost }: PhoneListener): () => void {
   let source: EventSource | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const next = (callback: () => void, wait: number) => {
+  const scheduleNext = (callback: () => void, wait: number) => {
     clearTimeout(timer);
     timer = setTimeout(callback, wait);
   };
@@ -30,30 +30,30 @@ export function connectToClassServer({ onEvent, onLost }: PhoneListener): () => 
   const onDisconnect = () => {
     stop();
     onLost();
-    next(open, RECONNECT_DELAY_MS.lost);
+    scheduleNext(openStream, RECONNECT_DELAY_MS.lost);
   };
   const onMessage = ({ data }: MessageEvent<string>) => {
     // The event comes from the server that served this page, which has checked it.
     const event: PhoneEvent = JSON.parse(data);
-    if (event.kind !== "away") next(onDisconnect, CONNECTION_TIMEOUT_MS);
+    if (event.kind !== "away") scheduleNext(onDisconnect, CONNECTION_TIMEOUT_MS);
     else {
       stop();
-      if (event.why === "door" || event.why === "full") next(open, RECONNECT_DELAY_MS.away);
+      if (event.why === "door" || event.why === "full") scheduleNext(openStream, RECONNECT_DELAY_MS.away);
     }
     onEvent(event);
   };
-  function open(): void {
+  function openStream(): void {
     stop();
     if (document.hidden) return;
     source = new EventSource("class/phone");
     source.addEventListener("message", onMessage);
     source.addEventListener("error", onDisconnect);
-    next(onDisconnect, CONNECTION_TIMEOUT_MS);
+    scheduleNext(onDisconnect, CONNECTION_TIMEOUT_MS);
   }
-  document.addEventListener("visibilitychange", open);
-  addEventListener("online", open);
-  open();
-  return open;
+  document.addEventListener("visibilitychange", openStream);
+  addEventListener("online", openStream);
+  openStream();
+  return openStream;
 }
 
 /** Posts `message` as JSON. Returns the HTTP status, or undefined if there was no response. */

@@ -40,16 +40,16 @@ const REJECTION_MESSAGES = {
 
 const WITHOUT_ANSWERS = { premise: "", verdict: undefined, answers: [], isOpen: false, truth: "" } as const;
 
-/** Names the answer at index `place` for use in a sentence. */
-function formatAnswer({ answers }: AskedQuestion, place: number): string {
-  const answer = answers[place];
+/** Names the answer at index `answerIndex` for use in a sentence. */
+function formatAnswer({ answers }: AskedQuestion, answerIndex: number): string {
+  const answer = answers[answerIndex];
   return answer === undefined ? "" : answer.curve === "" ? answer.say : `curve ${answer.digit}`;
 }
 
 /** The answer to show as selected. After the vote closes, this is the last answer that was counted. */
 function getChosenIndex(voter: VoterState, { vote, isOpen }: AskedQuestion): number | null {
-  const counted = getBallotAnswer(voter.ballot, vote);
-  return isOpen ? (getUnsentAnswer(voter)?.place ?? counted) : (counted ?? voter.ballot.first);
+  const countedAnswer = getBallotAnswer(voter.ballot, vote);
+  return isOpen ? (getUnsentAnswer(voter)?.place ?? countedAnswer) : (countedAnswer ?? voter.ballot.first);
 }
 
 function describeDeliveryProblem(voter: VoterState): string | undefined {
@@ -71,27 +71,27 @@ function buildFooter(voter: VoterState, question: AskedQuestion): string {
   return first === null ? "Your answer is anonymous." : `Your first answer: ${formatAnswer(question, first)}.`;
 }
 
-function buildFeedback(question: AskedQuestion, chosen: number | null): VoterScreen["verdict"] {
-  const verdict = chosen === null ? undefined : question.outcome?.verdicts[chosen];
-  if (chosen === null || verdict === undefined) return undefined;
-  const fact = verdict.isRight ? "You were right." : verdict.fact || "That is not what happened.";
-  return { said: `You said: ${formatAnswer(question, chosen)}.`, fact, cost: verdict.cost };
+function buildFeedback(question: AskedQuestion, chosenIndex: number | null): VoterScreen["verdict"] {
+  const verdict = chosenIndex === null ? undefined : question.outcome?.verdicts[chosenIndex];
+  if (chosenIndex === null || verdict === undefined) return undefined;
+  const feedbackText = verdict.isRight ? "You were right." : verdict.fact || "That is not what happened.";
+  return { said: `You said: ${formatAnswer(question, chosenIndex)}.`, fact: feedbackText, cost: verdict.cost };
 }
 
 function buildQuestionScreen(voter: VoterState, question: AskedQuestion): Omit<VoterScreen, "warns"> {
   const { outcome, isOpen, vote, words } = question;
-  const chosen = getChosenIndex(voter, question);
-  const answers = question.answers.map((answer, place) => {
-    const [isChosen, isRight] = [place === chosen, outcome?.verdicts[place]?.isRight === true];
+  const chosenIndex = getChosenIndex(voter, question);
+  const answers = question.answers.map((answer, index) => {
+    const [isChosen, isRight] = [index === chosenIndex, outcome?.verdicts[index]?.isRight === true];
     const mark = isRight ? "✓ correct" : isChosen && !isOpen ? "your answer" : "";
     return { ...answer, isChosen, isDark: isRight || (isChosen && isOpen), mark };
   });
-  const talks = isOpen && vote === 2;
+  const isDiscussing = isOpen && vote === 2;
   return {
     premise: outcome === null ? question.more : "",
     title: outcome?.words ?? words,
-    more: talks ? "Convince your neighbour, then vote again." : "",
-    verdict: buildFeedback(question, chosen),
+    more: isDiscussing ? "Convince your neighbour, then vote again." : "",
+    verdict: buildFeedback(question, chosenIndex),
     answers,
     isOpen,
     truth: outcome?.curve ?? "",
@@ -106,8 +106,8 @@ export function buildVoterScreen(
 ): VoterScreen {
   const { line, question } = voter;
   if (line !== "opening" && line !== "open" && line !== "lost") {
-    const [title, more] = REJECTION_MESSAGES[line];
-    return { ...WITHOUT_ANSWERS, title, more, foot: "", warns: false };
+    const [title, subtitle] = REJECTION_MESSAGES[line];
+    return { ...WITHOUT_ANSWERS, title, more: subtitle, foot: "", warns: false };
   }
   const waits = {
     ...WITHOUT_ANSWERS,

@@ -33,11 +33,14 @@ function isForOpenVote(answer: PhoneAnswer, question: VoterState["question"]): b
   return question?.isOpen === true && question.id === answer.question && question.vote === answer.vote;
 }
 
-/** Selects the answer at index `place`. Does nothing unless a vote is open. */
-export function selectAnswer(voter: VoterState, place: number): VoterState {
+/** Selects the answer at index `answerIndex`. Does nothing unless a vote is open. */
+export function selectAnswer(voter: VoterState, answerIndex: number): VoterState {
   const { question } = voter;
   if (question?.isOpen !== true) return voter;
-  return { ...voter, pressed: { answer: { question: question.id, vote: question.vote, place }, hasArrived: false } };
+  return {
+    ...voter,
+    pressed: { answer: { question: question.id, vote: question.vote, place: answerIndex }, hasArrived: false },
+  };
 }
 
 /** Records the server's HTTP acknowledgement, because a phone that locks now would miss the confirming event. */
@@ -58,8 +61,8 @@ export function applyVoteEvent(voter: VoterState, event: PhoneEvent): VoterState
   const { question, ballot } = event;
   const { pressed } = voter;
   if (pressed === undefined || pressed.answer.question !== question?.id) return { ...voter, question, ballot };
-  const counted = getBallotAnswer(ballot, pressed.answer.vote);
-  const hasArrived = counted === pressed.answer.place || (pressed.hasArrived && counted !== null);
+  const countedAnswer = getBallotAnswer(ballot, pressed.answer.vote);
+  const hasArrived = countedAnswer === pressed.answer.place || (pressed.hasArrived && countedAnswer !== null);
   return { ...voter, question, ballot, pressed: { answer: pressed.answer, hasArrived } };
 }
 

@@ -21,16 +21,16 @@ async function loadProductImages(): Promise<void> {
  * updates.
  */
 export function connectToRunWorker(
-  onResponse: (sight: PhoneWorkerResponse) => void,
+  onResponse: (response: PhoneWorkerResponse) => void,
 ): (request: PhoneWorkerRequest | undefined) => void {
   let worker: Worker | undefined;
   let newest: PhoneWorkerRequest | undefined;
-  let asked = "";
+  let lastRequestJson = "";
   let isBusy = false;
   let isBegun = false;
-  const ask = () => {
-    if (worker === undefined || isBusy || newest === undefined || JSON.stringify(newest) === asked) return;
-    [asked, isBusy] = [JSON.stringify(newest), true];
+  const sendNewestRequest = () => {
+    if (worker === undefined || isBusy || newest === undefined || JSON.stringify(newest) === lastRequestJson) return;
+    [lastRequestJson, isBusy] = [JSON.stringify(newest), true];
     worker.postMessage(newest);
   };
   const start = () => {
@@ -38,16 +38,16 @@ export function connectToRunWorker(
     worker.addEventListener("message", ({ data }: MessageEvent<PhoneWorkerResponse>) => {
       isBusy = false;
       onResponse(data);
-      ask();
+      sendNewestRequest();
     });
     worker.addEventListener("error", (event: Event) => {
       worker?.terminate();
-      [worker, asked, isBusy] = [undefined, "", false];
+      [worker, lastRequestJson, isBusy] = [undefined, "", false];
       // An error without a message means that the script failed to load.
       if (event instanceof ErrorEvent && event.message) onResponse(UNSUPPORTED_RESPONSE);
       else setTimeout(start, LOAD_RETRY_MS);
     });
-    ask();
+    sendNewestRequest();
   };
   const begin = () => {
     if (isBegun) return;
@@ -61,6 +61,6 @@ export function connectToRunWorker(
   return (request) => {
     newest = request;
     if (request?.shop || request?.turn) begin();
-    ask();
+    sendNewestRequest();
   };
 }

@@ -62,8 +62,8 @@ function identifyPhone({ headers }: IncomingMessage): string | undefined {
   return secret && sha256(secret).toString("hex").slice(0, 12);
 }
 
-function rejectConnection(stream: EventStream<PhoneEvent>, why: DisconnectReason): void {
-  stream.send({ kind: "away", why });
+function rejectConnection(stream: EventStream<PhoneEvent>, reason: DisconnectReason): void {
+  stream.send({ kind: "away", why: reason });
   stream.end();
 }
 
@@ -74,7 +74,7 @@ export class ClassServer {
   readonly #presenterStreams = new Set<EventStream<LecturerEvent>>();
   readonly #heartbeat = setInterval(() => this.#sendHeartbeat(), KEEPALIVE_INTERVAL_MS).unref();
   /** The products that phones have ordered since the last roster, by the number of the phone. */
-  readonly #orders = new Map<number, number>();
+  readonly #pendingOrders = new Map<number, number>();
   #rosterTimer: NodeJS.Timeout | undefined;
 
   readonly #routes: ReadonlyMap<string, Route> = new Map<string, Route>([
@@ -138,16 +138,17 @@ export class ClassServer {
       return;
     }
     const streams = [...(this.#phoneStreams.get(phone) ?? []), stream];
-    for (const old of streams.splice(0, streams.length - MAX_CONNECTIONS_PER_PHONE)) rejectConnection(old, "tabs");
+    for (const oldStream of streams.splice(0, streams.length - MAX_CONNECTIONS_PER_PHONE))
+      rejectConnection(oldStream, "tabs");
     this.#phoneStreams.set(phone, streams);
     for (const event of [...this.#session.eventsFor(phone), ...this.#session.eventsOfRun]) stream.send(event);
     this.#sendRosterSoon();
   }
 
   #disconnect(phone: Phone, stream: EventStream<PhoneEvent>): void {
-    const others = this.#phoneStreams.get(phone)?.filter((other) => other !== stream) ?? [];
-    if (others.length === 0) this.#phoneStreams.delete(phone);
-    else this.#phoneStreams.set(phone, others);
+    const otherStreams = this.#phoneStreams.get(phone)?.filter((openStream) => openStream !== stream) ?? [];
+    if (otherStreams.length === 0) this.#phoneStreams.delete(phone);
+    else this.#phoneStreams.set(phone, otherStreams);
     this.#session.disconnect(phone, this.#settings.now());
     this.#sendRosterSoon();
   }
@@ -193,7 +194,7 @@ export class ClassServer {
     const phone = this.#senderOf(request);
     const { product } = await readJsonMessage(request, phoneOrderSchema, MAX_PHONE_MESSAGE_BYTES);
     if (this.#session.shop?.takesOrders !== true) throw new HttpError(409, "The shop is not taking orders right now.");
-    this.#orders.set(phone.number, product);
+    this.#pendingOrders.set(phone.number, product);
     this.#sendRosterSoon();
   }
 
@@ -212,28 +213,28 @@ export class ClassServer {
 
   async #handlePresenterCommand(request: IncomingMessage): Promise<void> {
     this.#checkToken(request);
-    const order = await readJsonMessage(request, lecturerRequestSchema, MAX_LECTURER_MESSAGE_BYTES);
-    if (order.kind === "run") this.#updateRun(order.run);
-    else if (order.kind === "shop") {
-      this.#session.shop = order.shop;
-      this.#broadcast(order);
-    } else this.#updateSession(order);
+    const lecturerRequest = await readJsonMessage(request, lecturerRequestSchema, MAX_LECTURER_MESSAGE_BYTES);
+    if (lecturerRequest.kind === "run") this.#updateRun(lecturerRequest.run);
+    else if (lecturerRequest.kind === "shop") {
+      this.#session.shop = lecturerRequest.shop;
+      this.#broadcast(lecturerRequest);
+    } else this.#updateSession(lecturerRequest);
   }
 
   #updateRun(run: FollowedRun | null): void {
-    const before = this.#session.standsAt;
+    const previousPosition = this.#session.standsAt;
     this.#broadcast(this.#session.follow(run));
-    if (this.#session.standsAt !== before) this.#sendRosterSoon();
+    if (this.#session.standsAt !== previousPosition) this.#sendRosterSoon();
   }
 
-  #updateSession(order: Exclude<LecturerRequest, { readonly kind: "run" | "shop" }>): void {
+  #updateSession(request: Exclude<LecturerRequest, { readonly kind: "run" | "shop" }>): void {
     // Flush the last answers to the presenter before the next question replaces them in the roster.
     if (this.#rosterTimer !== undefined) this.#sendRoster();
-    if (order.kind === "asks") this.#session.question = order.question;
-    else if (order.kind === "turn") this.#session.turn = order.turn;
-    else if (order.kind === "door") this.#session.isDoorOpen = order.isOpen;
-    else this.#session.restore(order.roster, this.#settings.now());
-    for (const [phone, streams] of order.kind === "door" ? [] : this.#phoneStreams) {
+    if (request.kind === "asks") this.#session.question = request.question;
+    else if (request.kind === "turn") this.#session.turn = request.turn;
+    else if (request.kind === "door") this.#session.isDoorOpen = request.isOpen;
+    else this.#session.restore(request.roster, this.#settings.now());
+    for (const [phone, streams] of request.kind === "door" ? [] : this.#phoneStreams) {
       if (this.#session.phoneOf(phone.tag) === phone) this.#sendState(phone);
       else {
         this.#phoneStreams.delete(phone);
@@ -262,8 +263,8 @@ export class ClassServer {
     this.#rosterTimer = undefined;
     const roster = this.#session.roster(this.#settings.now());
     for (const stream of this.#presenterStreams) stream.send({ kind: "roster", roster });
-    const orders = [...this.#orders].map(([number, product]) => ({ number, product }));
-    this.#orders.clear();
+    const orders = [...this.#pendingOrders].map(([phoneNumber, product]) => ({ number: phoneNumber, product }));
+    this.#pendingOrders.clear();
     if (orders.length > 0) for (const stream of this.#presenterStreams) stream.send({ kind: "orders", orders });
   }
 

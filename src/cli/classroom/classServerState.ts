@@ -104,8 +104,9 @@ export class ClassServerState {
   press(phone: Phone, { turn: id, press }: PhoneExerciseAnswer): SubmissionStatus {
     const { turn } = this;
     if (turn === undefined) return "early";
-    const known = phone.presses.get(id);
-    if (known !== undefined) return known.action === press.action && known.step === press.step ? "taken" : "second";
+    const earlierPress = phone.presses.get(id);
+    if (earlierPress !== undefined)
+      return earlierPress.action === press.action && earlierPress.step === press.step ? "taken" : "second";
     if (turn?.id !== id || !turn.isOpen) return "turnClosed";
     const { action, step } = press;
     if (action === null ? step !== 0 : action >= turn.actions.length || step >= turn.pressSteps) return "noSuchPress";
@@ -170,12 +171,13 @@ export class ClassServerState {
     for (const { tag, number, first, second, press, isHere: wasHere } of phones) {
       const phone = this.#phones.get(tag) ?? this.#admit(tag, wasHere ? now : now - PRESENCE_TIMEOUT_MS);
       if (phone === "full") continue;
-      for (const other of this.#phones.values()) if (other.number === number) other.number = phone.number;
+      for (const otherPhone of this.#phones.values())
+        if (otherPhone.number === number) otherPhone.number = phone.number;
       phone.number = number;
       if (turn !== undefined && press !== undefined) phone.presses.set(turn, press);
       if (question === null) continue;
-      const newer = phone.ballots.get(question) ?? NO_BALLOT;
-      phone.ballots.set(question, { first: newer.first ?? first, second: newer.second ?? second });
+      const newerBallot = phone.ballots.get(question) ?? NO_BALLOT;
+      phone.ballots.set(question, { first: newerBallot.first ?? first, second: newerBallot.second ?? second });
     }
   }
 
@@ -196,17 +198,19 @@ export class ClassServerState {
   /** When the session is full, evicts the phone that has been gone longest. */
   #admit(tag: string, now: number): Phone | "full" {
     if (this.#phones.size >= MAX_PHONES) {
-      const gone = [...this.#phones.values()].filter((phone) => !isHere(phone, now) || hasLeftWithoutAnswering(phone));
-      const [longest] = gone.sort((one, other) => one.lastSeen - other.lastSeen);
+      const absentPhones = [...this.#phones.values()].filter(
+        (phone) => !isHere(phone, now) || hasLeftWithoutAnswering(phone),
+      );
+      const [longest] = absentPhones.sort((a, b) => a.lastSeen - b.lastSeen);
       if (longest === undefined) return "full";
       this.#phones.delete(longest.tag);
     }
-    const taken = new Set([...this.#phones.values()].map((phone) => phone.number));
-    let number = 1;
-    while (taken.has(number)) number += 1;
+    const usedNumbers = new Set([...this.#phones.values()].map((phone) => phone.number));
+    let phoneNumber = 1;
+    while (usedNumbers.has(phoneNumber)) phoneNumber += 1;
     const phone: Phone = {
       tag,
-      number,
+      number: phoneNumber,
       connections: 0,
       lastSeen: now,
       sentAt: [],

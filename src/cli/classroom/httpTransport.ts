@@ -7,8 +7,8 @@ import { MAX_BUFFERED_BYTES } from "../../data/classroom/limits.ts";
 export class HttpError extends Error {
   readonly status: number;
 
-  constructor(status: number, why: string) {
-    super(why);
+  constructor(status: number, reason: string) {
+    super(reason);
     this.status = status;
   }
 }
@@ -68,7 +68,7 @@ export async function readJsonMessage<Message>(
   } catch {
     throw new HttpError(400, "The message is not JSON.");
   }
-  const checked = schema.safeParse(parsed);
-  if (checked.success) return checked.data;
-  throw new HttpError(400, `The message is invalid at "${checked.error.issues[0]?.path.join(".")}".`);
+  const checkResult = schema.safeParse(parsed);
+  if (checkResult.success) return checkResult.data;
+  throw new HttpError(400, `The message is invalid at "${checkResult.error.issues[0]?.path.join(".")}".`);
 }

@@ -24,7 +24,7 @@ function repeatsRecording(column: DrillColumn, warning: CellWarning): boolean {
 
 /** The warnings of all cells that have a result, each once. Those that a reader can best do without come last. */
 export function listDistinctWarnings(columns: readonly DrillColumn[]): readonly CellWarning[] {
-  const all = columns
+  const allWarnings = columns
     .flatMap((column) =>
       column.cells
         .flatMap((cell) => ("result" in cell ? listCellWarnings(column, cell.id) : []))
@@ -34,23 +34,23 @@ export function listDistinctWarnings(columns: readonly DrillColumn[]): readonly 
       (a, b) =>
         Number(a.isMinor) - Number(b.isMinor) || GRAVEST_FIRST.indexOf(a.error) - GRAVEST_FIRST.indexOf(b.error),
     );
-  return groupBy(all, ({ text }) => text).map(([first]) => first);
+  return groupBy(allWarnings, ({ text }) => text).map(([firstWarning]) => firstWarning);
 }
 
 /** Numbers the warnings. If all concern one server, it is named only once. */
 export function formatWarnings(warnings: readonly CellWarning[]): string {
   const server = warnings[0]?.server;
-  const opening = `In ${server}, `;
-  const isShared = warnings.length > 1 && warnings.every(({ text }) => text.startsWith(opening));
+  const prefix = `In ${server}, `;
+  const isShared = warnings.length > 1 && warnings.every(({ text }) => text.startsWith(prefix));
   const notes = warnings.map(
-    ({ text }, at) => `[${at + 1}] ${isShared ? capitalize(text.slice(opening.length)) : text}`,
+    ({ text }, index) => `[${index + 1}] ${isShared ? capitalize(text.slice(prefix.length)) : text}`,
   );
   return [...(isShared ? [`In ${server}:`] : []), ...notes].join(" ");
 }
 
-function formatMarks(own: readonly CellWarning[], printed: readonly CellWarning[]): string {
-  const texts = new Set(own.map(({ text }) => text));
-  const numbers = printed.flatMap(({ text }, at) => (texts.has(text) ? `${at + 1}` : []));
+function formatMarks(cellWarnings: readonly CellWarning[], footnotes: readonly CellWarning[]): string {
+  const texts = new Set(cellWarnings.map(({ text }) => text));
+  const numbers = footnotes.flatMap(({ text }, index) => (texts.has(text) ? `${index + 1}` : []));
   const marks = numbers.length < texts.size ? [...numbers, OMITTED_MARK] : numbers;
   return marks.length === 0 ? "" : ` [${marks.join(",")}]`;
 }
@@ -59,29 +59,35 @@ function listPhrases(
   side: Side,
   cell: DrillCell,
   column: DrillColumn,
-  printed: readonly CellWarning[],
+  footnotes: readonly CellWarning[],
 ): readonly Phrase[] {
   const { main, lost, gone, brief } = describeCell(cell, column);
   if (!("result" in cell) || brief === undefined) return side === "Writes" ? [{ text: main }] : [];
   const searches = describeSearches(cell.result);
-  const simulated =
+  const phrases =
     side === "Writes"
       ? [brief.main, lost ?? [], gone === undefined ? [] : "stored data is gone", brief.notes].flat()
       : [searches.note === undefined ? searches.main : `${searches.main} (${searches.note})`];
-  const real = listRealFindings(column, cell.id).filter((finding) => finding.side === side.toLowerCase());
+  const findings = listRealFindings(column, cell.id).filter((finding) => finding.side === side.toLowerCase());
   // "Correct" beside a recorded failure would contradict it.
-  const isOverruled = side === "Searches" && searches.tone === "ok" && real.length > 0;
-  const texts = [...(isOverruled ? [] : simulated), ...real.map(({ text }) => text.replace(REAL_OPENING, "real: "))];
-  const warnings = listCellWarnings(column, cell.id).filter((one) => concernsSearches(one) === (side === "Searches"));
-  return texts.map((text, at) => ({
-    text: (at === 0 ? capitalize(text) : text) + (at === texts.length - 1 ? formatMarks(warnings, printed) : ""),
+  const isOverruled = side === "Searches" && searches.tone === "ok" && findings.length > 0;
+  const texts = [...(isOverruled ? [] : phrases), ...findings.map(({ text }) => text.replace(REAL_OPENING, "real: "))];
+  const warnings = listCellWarnings(column, cell.id).filter(
+    (warning) => concernsSearches(warning) === (side === "Searches"),
+  );
+  return texts.map((text, index) => ({
+    text:
+      (index === 0 ? capitalize(text) : text) + (index === texts.length - 1 ? formatMarks(warnings, footnotes) : ""),
   }));
 }
 
 /** Leaves out the failures that apply to no cluster. */
-export function layOutBriefTable(columns: readonly DrillColumn[], printed: readonly CellWarning[]): readonly string[] {
-  const listRows: typeof listFailureRows = (some) =>
-    listFailureRows(some, (side, cell, column) => listPhrases(side, cell, column, printed)).filter(({ rows }) =>
+export function layOutBriefTable(
+  columns: readonly DrillColumn[],
+  footnotes: readonly CellWarning[],
+): readonly string[] {
+  const listRows: typeof listFailureRows = (subset) =>
+    listFailureRows(subset, (side, cell, column) => listPhrases(side, cell, column, footnotes)).filter(({ rows }) =>
       rows.some(({ label }) => label !== ""),
     );
   return columns.length === 1 ? layOutCompactly(listRows(columns)) : layOutClusters(columns, listRows);

@@ -19,12 +19,12 @@ export interface ClusterOrigin {
   readonly flags: Settings;
 }
 
-const COPIES = "cluster.replicas";
+const REPLICAS_OPTION = "cluster.replicas";
 
-function buildsSame(start: ClusterSetup, settings: Settings, wanted: ClusterSetup): boolean {
+function buildsSame(start: ClusterSetup, settings: Settings, wantedSetup: ClusterSetup): boolean {
   try {
-    const built = applyChange(start, { settings });
-    return built !== undefined && deepEqual(configWithoutVectors(built), configWithoutVectors(wanted));
+    const builtSetup = applyChange(start, { settings });
+    return builtSetup !== undefined && deepEqual(configWithoutVectors(builtSetup), configWithoutVectors(wantedSetup));
   } catch (error) {
     if (error instanceof AssignmentError) return false;
     throw error;
@@ -43,11 +43,15 @@ function isSection(value: unknown): value is object {
 function listDifferences(before: unknown, after: unknown, path = ""): Settings {
   if (deepEqual(before, after)) return [];
   const key = findSettingName(path) ?? path;
-  const whole = [{ key, value: after ?? null }];
-  if (!isSection(after) || key !== path || path === "shards.zones" || Object.keys(after).length === 0) return whole;
-  const [old, now] = [new Map(Object.entries(isSection(before) ? before : {})), new Map(Object.entries(after))];
-  return [...new Set([...old.keys(), ...now.keys()])].flatMap((name) =>
-    listDifferences(old.get(name), now.get(name), path === "" ? name : `${path}.${name}`),
+  const replacement = [{ key, value: after ?? null }];
+  if (!isSection(after) || key !== path || path === "shards.zones" || Object.keys(after).length === 0)
+    return replacement;
+  const [oldValues, newValues] = [
+    new Map(Object.entries(isSection(before) ? before : {})),
+    new Map(Object.entries(after)),
+  ];
+  return [...new Set([...oldValues.keys(), ...newValues.keys()])].flatMap((name) =>
+    listDifferences(oldValues.get(name), newValues.get(name), path === "" ? name : `${path}.${name}`),
   );
 }
 
@@ -55,13 +59,13 @@ function listDifferences(before: unknown, after: unknown, path = ""): Settings {
 function spellCopies(changed: ClusterSetup): SweptSetting | undefined {
   const preset = presetOfSetup(changed);
   if (preset === undefined) return undefined;
-  const key = nameOption(preset, COPIES);
+  const key = nameOption(preset, REPLICAS_OPTION);
   const value = readSettings(preset.database.settings.groups, configWithoutVectors(changed))[key];
   return value === undefined ? undefined : { key, value };
 }
 
-function isSameOption(one: SweptSetting, other: SweptSetting): boolean {
-  return identifyOption(one.key) === identifyOption(other.key);
+function isSameOption(setting: SweptSetting, otherSetting: SweptSetting): boolean {
+  return identifyOption(setting.key) === identifyOption(otherSetting.key);
 }
 
 /** The user's flags that still hold, and then the new ones. Undefined if they would not build the changed cluster. */
@@ -71,19 +75,22 @@ export function listChangeFlags({ start, flags }: ClusterOrigin, settings: Setti
   if (setup === undefined || changed === undefined) return undefined;
   const isExact = (list: Settings): boolean =>
     new Set(list.map(({ key }) => identifyOption(key))).size === list.length && buildsSame(start, list, changed);
-  const kept = flags.filter(({ key }) => deepEqual(readValue(setup, key), readValue(changed, key)));
+  const keptFlags = flags.filter(({ key }) => deepEqual(readValue(setup, key), readValue(changed, key)));
   // A change can replace only a part of what a flag sets. The differences then include the rest.
   const complete = [settings, listDifferences(start, changed)]
-    .map((added) => [...kept, ...added.filter((one) => !kept.some((flag) => isSameOption(flag, one)))])
+    .map((added) => [
+      ...keptFlags,
+      ...added.filter((setting) => !keptFlags.some((flag) => isSameOption(flag, setting))),
+    ])
     .find(isExact);
   if (complete === undefined) return undefined;
 
-  return complete.slice(kept.length).reduce<Settings>((list, added) => {
-    const without = list.filter((one) => one !== added);
-    if (buildsSame(setup, [added], setup) && isExact(without)) return without;
-    const copies = added.key === COPIES ? spellCopies(changed) : undefined;
-    const respelled = copies && list.with(list.indexOf(added), copies);
-    return respelled && isExact(respelled) ? respelled : list;
+  return complete.slice(keptFlags.length).reduce<Settings>((list, added) => {
+    const otherSettings = list.filter((setting) => setting !== added);
+    if (buildsSame(setup, [added], setup) && isExact(otherSettings)) return otherSettings;
+    const replicasSetting = added.key === REPLICAS_OPTION ? spellCopies(changed) : undefined;
+    const respelledList = replicasSetting && list.with(list.indexOf(added), replicasSetting);
+    return respelledList && isExact(respelledList) ? respelledList : list;
   }, complete);
 }
 

@@ -31,7 +31,7 @@ const LABEL_WIDTH = "Warning  ".length;
 const TEXT_WIDTH = TEXT_COLUMNS - LABEL_WIDTH;
 
 /** The lists that give way when the output is too long, in this order, each down to this many entries. */
-const CUTS = [
+const SHORTENABLE_LISTS = [
   ["assumption", 2],
   ["warning", 4],
   ["caveat", 1],
@@ -45,10 +45,10 @@ const CUTS = [
   ["assumption", 0],
 ] as const;
 
-type TakeEntries = Take<(typeof CUTS)[number][0]>;
+type TakeEntries = Take<(typeof SHORTENABLE_LISTS)[number][0]>;
 
 function addLabel(label: string, lines: readonly string[]): readonly string[] {
-  return lines.map((line, at) => padToWidth(at === 0 ? label : "", LABEL_WIDTH) + line);
+  return lines.map((line, index) => padToWidth(index === 0 ? label : "", LABEL_WIDTH) + line);
 }
 
 function layOutParagraph(label: string, sentences: readonly string[]): readonly string[] {
@@ -59,13 +59,13 @@ function layOutParagraph(label: string, sentences: readonly string[]): readonly 
 function layOutFlags(parts: readonly string[]): readonly string[] {
   const lines: string[] = [];
   for (const part of parts) {
-    const longer = `${lines.at(-1)} ${part}`;
-    if (lines.length > 0 && wrap(`${longer} \\`, TEXT_WIDTH).length === 1) lines[lines.length - 1] = longer;
+    const extendedLine = `${lines.at(-1)} ${part}`;
+    if (lines.length > 0 && wrap(`${extendedLine} \\`, TEXT_WIDTH).length === 1) lines[lines.length - 1] = extendedLine;
     else lines.push(part);
   }
   return addLabel(
     "",
-    lines.flatMap((line, at) => wrap(at < lines.length - 1 ? `${line} \\` : line, TEXT_WIDTH)),
+    lines.flatMap((line, index) => wrap(index < lines.length - 1 ? `${line} \\` : line, TEXT_WIDTH)),
   );
 }
 
@@ -86,23 +86,23 @@ function layOutVerdict(
   { table, searches }: DrillOutcome,
   column: DrillColumn,
   origin: ClusterOrigin,
-  take: TakeEntries,
+  takeEntries: TakeEntries,
 ): readonly string[] {
   const { columns } = table;
   const { size, changes } = describeColumn(column, columns);
   // A default name repeats the changes.
   const name = columns.length === 1 && column.name === nameSetup(column.setup) ? nameSystem(column.setup) : column.name;
   const search = searches[columns.indexOf(column)];
-  const unfinished = column.cells.filter((cell) => "result" in cell && !cell.result.isFinished).length;
+  const unfinishedCount = column.cells.filter((cell) => "result" in cell && !cell.result.isFinished).length;
   return [
-    ...take("setup line", layOutParagraph("Tested", [`${name}, simulated on ${size}.`, ...changes])),
+    ...takeEntries("setup line", layOutParagraph("Tested", [`${name}, simulated on ${size}.`, ...changes])),
     ...layOutDefaults(column, origin),
     ...layOutParagraph("Worst", [drawConclusion(column)?.text ?? "These runs showed no harm."]),
     ...layOutParagraph(
       "Overall",
       [
         listVerdicts(column),
-        unfinished === 0 ? [] : `The drill could not finish ${plural(unfinished, "failure")}.`,
+        unfinishedCount === 0 ? [] : `The drill could not finish ${plural(unfinishedCount, "failure")}.`,
         search === undefined ? [] : `Shortest way to lose a write: ${describeLossSearch(search)}.`,
       ].flat(),
     ),
@@ -113,15 +113,16 @@ function layOutRemedy(
   { table, suggestions, isRemedyOnly }: DrillOutcome,
   column: DrillColumn,
   origin: ClusterOrigin,
-  take: TakeEntries,
+  takeEntries: TakeEntries,
 ): readonly string[] {
   const conclusion = drawConclusion(column);
   const search = conclusion && suggestions[table.columns.indexOf(column)]?.get(conclusion.failure);
   if (conclusion === undefined || suggestions.length === 0) return [];
   const doubts = conclusion.isOnlyReal ? [UNTESTED_REMEDY] : [];
-  const best = search?.suggestions[0];
-  if (search === undefined || (best === undefined && conclusion.isOnlyReal)) return layOutParagraph("Change", doubts);
-  if (best === undefined)
+  const bestSuggestion = search?.suggestions[0];
+  if (search === undefined || (bestSuggestion === undefined && conclusion.isOnlyReal))
+    return layOutParagraph("Change", doubts);
+  if (bestSuggestion === undefined)
     return [
       ...layOutParagraph("Change", [
         describeNoSuggestion(search),
@@ -131,27 +132,27 @@ function layOutRemedy(
       // Without a remedy, the cause is the reader's best lead.
       ...layOutParagraph("Cause", [conclusion.cause ?? ""]),
     ];
-  const { settings, replaces, caveats } = best.change;
-  const otherLosses = describeOtherLosses(best, conclusion.failure);
-  const replaced = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
+  const { settings, replaces, caveats } = bestSuggestion.change;
+  const otherLosses = describeOtherLosses(bestSuggestion, conclusion.failure);
+  const replacementNote = replaces.length === 0 ? [] : [`This replaces your ${formatList(replaces)}.`];
   return [
-    ...layOutParagraph("Change", [`${formatChange(best.change)}.`, ...replaced]),
+    ...layOutParagraph("Change", [`${formatChange(bestSuggestion.change)}.`, ...replacementNote]),
     ...layOutFlags(describeTest("it", origin, settings)),
     ...layOutParagraph("Gain", [
       "In that failure:",
-      ...describeGain(best, conclusion.failure),
+      ...describeGain(bestSuggestion, conclusion.failure),
       ...(otherLosses === undefined ? [] : [otherLosses.text]),
       ...doubts,
     ]),
-    ...layOutParagraph("Price", take("price", describePrice(best) ?? [])),
+    ...layOutParagraph("Price", takeEntries("price", describePrice(bestSuggestion) ?? [])),
     ...layOutParagraph(
       "Caveat",
-      take("caveat", caveats).map(({ text }) => text),
+      takeEntries("caveat", caveats).map(({ text }) => text),
     ),
   ];
 }
 
-function layOutTrust(columns: readonly DrillColumn[], take: TakeEntries): readonly string[] {
+function layOutTrust(columns: readonly DrillColumn[], takeEntries: TakeEntries): readonly string[] {
   const paragraphs = columns.map((column) => {
     const { calibration = "This is a textbook cluster, not a model of a real database" } = describeColumn(column, [
       column,
@@ -159,7 +160,7 @@ function layOutTrust(columns: readonly DrillColumn[], take: TakeEntries): readon
     const name = columns.length === 1 ? [] : [`${nameSystem(column.setup)}:`];
     const hasRecorded = column.cells.some(({ id }) => listRealFindings(column, id).length > 0);
     const legend = hasRecorded ? ["“Real” marks a worse result that real servers showed."] : [];
-    return [...name, ...legend, `${calibration}.`, ...take("assumption", listKeyAssumptions(column))].join(" ");
+    return [...name, ...legend, `${calibration}.`, ...takeEntries("assumption", listKeyAssumptions(column))].join(" ");
   });
   return addLabel(
     "Trust",
@@ -167,8 +168,8 @@ function layOutTrust(columns: readonly DrillColumn[], take: TakeEntries): readon
   );
 }
 
-function describeRest(omitted: ReadonlyMap<string, number>): string {
-  const counts = [...omitted]
+function describeRest(omittedCounts: ReadonlyMap<string, number>): string {
+  const counts = [...omittedCounts]
     .filter(([noun]) => noun !== "assumption" && noun !== "exceeded limit")
     .map(([noun, count]) => `${plural(count, `more ${noun}`)}${noun === "warning" ? ` [${OMITTED_MARK}]` : ""}`);
   return `--details adds ${formatList([...counts, "the causes", "all assumptions"])}.`;
@@ -181,25 +182,25 @@ function concernsLoss(exceededLimit: string): boolean {
 function layOutBrief(
   outcome: DrillOutcome,
   origins: readonly ClusterOrigin[],
-  exceeded: readonly string[],
-  take: TakeEntries,
-  omitted: ReadonlyMap<string, number>,
+  exceededLimits: readonly string[],
+  takeEntries: TakeEntries,
+  omittedCounts: ReadonlyMap<string, number>,
 ): readonly string[] {
   const { columns } = outcome.table;
-  const warnings = take("warning", listDistinctWarnings(columns));
-  const failed = take(
+  const warnings = takeEntries("warning", listDistinctWarnings(columns));
+  const failed = takeEntries(
     "exceeded limit",
-    exceeded.toSorted((a, b) => Number(concernsLoss(b)) - Number(concernsLoss(a))),
-  ).flatMap((text) => wrap(text, TEXT_COLUMNS - 4).map((line, at) => (at === 0 ? `  ${line}` : `    ${line}`)));
-  const hidden = omitted.get("exceeded limit");
+    exceededLimits.toSorted((a, b) => Number(concernsLoss(b)) - Number(concernsLoss(a))),
+  ).flatMap((text) => wrap(text, TEXT_COLUMNS - 4).map((line, index) => (index === 0 ? `  ${line}` : `    ${line}`)));
+  const hiddenLimitCount = omittedCounts.get("exceeded limit");
   const isUntried = outcome.suggestions.length === 0 && columns.some((column) => drawConclusion(column) !== undefined);
   return [
-    ...columns.flatMap((column, at) => {
-      const origin = origins[at] ?? { start: column.setup, flags: [] };
+    ...columns.flatMap((column, index) => {
+      const origin = origins[index] ?? { start: column.setup, flags: [] };
       return [
-        ...(at === 0 ? [] : [""]),
-        ...layOutVerdict(outcome, column, origin, take),
-        ...layOutRemedy(outcome, column, origin, take),
+        ...(index === 0 ? [] : [""]),
+        ...layOutVerdict(outcome, column, origin, takeEntries),
+        ...layOutRemedy(outcome, column, origin, takeEntries),
       ];
     }),
     ...(columns.length > 1 && isUntried ? [""] : []),
@@ -207,36 +208,38 @@ function layOutBrief(
     "",
     ...layOutBriefTable(columns, warnings),
     "",
-    ...layOutTrust(columns, take),
+    ...layOutTrust(columns, takeEntries),
     ...layOutParagraph("Warning", [formatWarnings(warnings)]),
-    ...layOutParagraph("More", [describeRest(omitted)]),
+    ...layOutParagraph("More", [describeRest(omittedCounts)]),
     ...(failed.length === 0
       ? []
       : [
           "",
           FAILED_HEADING,
           ...failed,
-          ...(hidden === undefined ? [] : [`  and ${hidden} more, which --details lists`]),
+          ...(hiddenLimitCount === undefined ? [] : [`  and ${hiddenLimitCount} more, which --details lists`]),
         ]),
   ];
 }
 
-/** `exceeded` has a line for each exceeded limit. `listsChanges` appends all of the outcome's suggestions. */
+/** `exceededLimits` has a line for each exceeded limit. `listsChanges` appends all of the outcome's suggestions. */
 export function formatDrillBrief(
   outcome: DrillOutcome,
-  exceeded: readonly string[] = [],
+  exceededLimits: readonly string[] = [],
   listsChanges = false,
   origins: readonly ClusterOrigin[] = [],
 ): string {
   const { table, suggestions } = outcome;
   // The warnings about the input have gone to stderr, and take room in the same terminal.
-  const printed = table.columns.flatMap(({ warnings }) =>
+  const warningLines = table.columns.flatMap(({ warnings }) =>
     warnings.flatMap((text) => wrap(`Warning: ${text}`, TEXT_COLUMNS)),
   );
-  const limit = table.columns.length === 1 ? MAX_BRIEF_LINES - printed.length : Number.POSITIVE_INFINITY;
-  const lines = fitToLines(limit, CUTS, (take, omitted) => layOutBrief(outcome, origins, exceeded, take, omitted));
-  const changes = (listsChanges ? table.columns : []).flatMap((column, at) => {
-    const section = explainChanges(column, suggestions[at]);
+  const limit = table.columns.length === 1 ? MAX_BRIEF_LINES - warningLines.length : Number.POSITIVE_INFINITY;
+  const lines = fitToLines(limit, SHORTENABLE_LISTS, (takeEntries, omittedCounts) =>
+    layOutBrief(outcome, origins, exceededLimits, takeEntries, omittedCounts),
+  );
+  const changes = (listsChanges ? table.columns : []).flatMap((column, index) => {
+    const section = explainChanges(column, suggestions[index]);
     return section.items.length === 0 ? [] : ["", ...layOutSection(column, section)];
   });
   return `${[...lines, ...changes].join("\n")}\n`;

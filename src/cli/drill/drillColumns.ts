@@ -18,8 +18,8 @@ type Combinations = DrillRequest["combinations"];
 
 function readCluster(name: string | undefined): InputCluster {
   if (name === undefined) return { name: nameSetup({}), setup: {}, warnings: [] };
-  const read = readScenarioFile(name);
-  const clusters = read.ok ? clustersOfScenarios([{ file: read.value, warnings: read.warnings }]) : read;
+  const parsed = readScenarioFile(name);
+  const clusters = parsed.ok ? clustersOfScenarios([{ file: parsed.value, warnings: parsed.warnings }]) : parsed;
   if (!clusters.ok) throw new InputError(`${name}: ${clusters.problem}`);
   return present(clusters.value[0], "the scenario's cluster");
 }
@@ -33,29 +33,30 @@ function applySettings(
   const file = scenarioOfSetup(setup);
   const addsWorkload = settings.some(({ key }) => key.startsWith("workload."));
   const changed = applySweptSettings(addsWorkload ? withWorkloadSection(file) : file, settings);
-  const checked = changed.ok ? checkSetup(changed.value) : changed;
-  if (checked.ok) return checked.value;
+  const checkResult = changed.ok ? checkSetup(changed.value) : changed;
+  if (checkResult.ok) return checkResult.value;
   const flags = settings.map(({ key, value }) => `--set ${key}=${formatSweptValue(value)}`);
-  throw new InputError(`${[...origin, ...flags].join(" ")}: ${checked.problem}`);
+  throw new InputError(`${[...origin, ...flags].join(" ")}: ${checkResult.problem}`);
 }
 
 /** Names the setup of each combination. A varying option is added unless the usual names already tell its values apart. */
 function nameCombinations(setups: readonly ClusterSetup[], combinations: Combinations): readonly string[] {
   const names = setups.map(nameSystem);
   const options = shortenOptions(combinations).filter(({ key }) => {
-    const withoutOption = combinations.map((settings, at) =>
-      JSON.stringify([names[at], settings.filter((setting) => setting.key !== key)]),
+    const withoutOption = combinations.map((settings, index) =>
+      JSON.stringify([names[index], settings.filter((setting) => setting.key !== key)]),
     );
     return new Set(withoutOption).size < combinations.length;
   });
   if (options.length === 0) return setups.map(nameSetup);
-  return combinations.map((settings, at) => {
+  return combinations.map((settings, index) => {
     const labels = options.map(({ key, name, values, notes }) => {
       // A short value with a note is only a number, which would need a legend.
-      const value = notes.length === 0 ? values[at] : formatSweptValue(settings.find((one) => one.key === key)?.value);
+      const value =
+        notes.length === 0 ? values[index] : formatSweptValue(settings.find((setting) => setting.key === key)?.value);
       return `${key === "shards.count" ? "shards" : name}=${value}`;
     });
-    return [names[at], ...labels].join(", ");
+    return [names[index], ...labels].join(", ");
   });
 }
 
@@ -71,11 +72,11 @@ export function buildDrillClusters({
     const start = preset === undefined ? { setup: base.setup, warnings: [] } : replacePreset(base.setup, preset);
     const origin = [scenario ?? [], preset === undefined ? [] : `--preset ${preset.name}`].flat();
     const setups = combinations.map((settings) => applySettings(start.setup, settings, origin));
-    return nameCombinations(setups, combinations).map((name, at) => ({
+    return nameCombinations(setups, combinations).map((name, index) => ({
       name: hasOwnTitle ? base.name : name,
-      setup: present(setups[at], "a setup"),
+      setup: present(setups[index], "a setup"),
       start: start.setup,
-      flags: present(combinations[at], "a combination"),
+      flags: present(combinations[index], "a combination"),
       warnings: [...base.warnings, ...start.warnings],
     }));
   });

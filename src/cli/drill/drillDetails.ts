@@ -31,11 +31,11 @@ function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): re
     ...(search === undefined ? [] : [`Shortest way to lose a write: ${describeLossSearch(search)}.`]),
     ...(text.differences.length === 0 ? [] : [DIFFERENCES_TITLE]),
   ];
-  const indented = notes.flatMap((note) => wrap(note, TEXT_COLUMNS - GAP.length)).map((line) => GAP + line);
+  const noteLines = notes.flatMap((note) => wrap(note, TEXT_COLUMNS - GAP.length)).map((line) => GAP + line);
   const points = text.differences.flatMap((point) =>
-    wrap(point, TEXT_COLUMNS - 2 * GAP.length).map((line, at) => `${GAP}${at === 0 ? "- " : GAP}${line}`),
+    wrap(point, TEXT_COLUMNS - 2 * GAP.length).map((line, index) => `${GAP}${index === 0 ? "- " : GAP}${line}`),
   );
-  return [...wrap(column.name, TEXT_COLUMNS), ...indented, ...points];
+  return [...wrap(column.name, TEXT_COLUMNS), ...noteLines, ...points];
 }
 
 /** Flags stay on one line, so that they can be copied. */
@@ -68,7 +68,7 @@ function layOutOpening({ table }: DrillOutcome, column: DrillColumn, origin?: Cl
 
 export function formatDrillDetails(
   outcome: DrillOutcome,
-  exceeded: readonly string[] = [],
+  exceededLimits: readonly string[] = [],
   origins: readonly ClusterOrigin[] = [],
 ): string {
   const { table, suggestions, isRemedyOnly } = outcome;
@@ -76,17 +76,17 @@ export function formatDrillDetails(
   const blocks = [
     [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
     ...table.columns
-      .map((column, at) => layOutOpening(outcome, column, origins[at]))
+      .map((column, index) => layOutOpening(outcome, column, origins[index]))
       .filter(({ length }) => length > 0),
     layOutClusters(table.columns, listFailureRows),
     wrap(describeMethod(table), TEXT_COLUMNS),
-    ...table.columns.flatMap((column, at) => [
+    ...table.columns.flatMap((column, index) => [
       layOutNotes(outcome, column),
-      ...listExplanations(column, suggestions[at]).map((section) => layOutSection(column, section)),
+      ...listExplanations(column, suggestions[index]).map((section) => layOutSection(column, section)),
     ]),
     ...(suggestions.length === 0 ? [[SUGGEST_HINT]] : []),
     ...(isRemedyOnly ? [[REMEDY_HINT]] : []),
-    ...(exceeded.length === 0 ? [] : [[FAILED_HEADING, ...exceeded.map((line) => GAP + line)]]),
+    ...(exceededLimits.length === 0 ? [] : [[FAILED_HEADING, ...exceededLimits.map((line) => GAP + line)]]),
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }

@@ -24,8 +24,8 @@ export interface CheckedCluster extends Partial<Pick<DrillReport["clusters"][num
 
 function describeExcessLoss(writes: number, items: number, { maxLost }: DrillLimits): readonly string[] {
   if (maxLost === undefined || writes + items <= maxLost) return [];
-  const gone = items === 0 ? "" : ` and ${plural(items, "initial item")}`;
-  return [`lost ${plural(writes, "acknowledged write")}${gone}, but --max-lost is ${maxLost}`];
+  const itemsText = items === 0 ? "" : ` and ${plural(items, "initial item")}`;
+  return [`lost ${plural(writes, "acknowledged write")}${itemsText}, but --max-lost is ${maxLost}`];
 }
 
 /** `endless` describes a figure without an end, and `lasted` precedes a number of seconds. */
@@ -67,7 +67,7 @@ function describeExcessDisagreement(
 function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimits): readonly string[] {
   if (searches === undefined) return [];
   const { recovery, outageSeconds, wrongSeconds, wrongUntilRepair, onlyIsolated } = searches;
-  const wrong = `answers${onlyIsolated ? " to isolated clients" : ""} were wrong`;
+  const wrongText = `answers${onlyIsolated ? " to isolated clients" : ""} were wrong`;
   return [
     ...describeExcessTime(recovery === "alone" ? outageSeconds.max : null, limits.maxSearchOutage, {
       flag: "max-search-outage",
@@ -76,8 +76,8 @@ function describeHarmToSearches({ searches }: CheckedFailure, limits: DrillLimit
     }),
     ...describeExcessTime(wrongUntilRepair ? null : wrongSeconds.max, limits.maxWrongAnswers, {
       flag: "max-wrong-answers",
-      endless: wrongSeconds.max === null ? "answers stayed wrong" : `${wrong} until the fault was repaired`,
-      lasted: `${wrong} for`,
+      endless: wrongSeconds.max === null ? "answers stayed wrong" : `${wrongText} until the fault was repaired`,
+      lasted: `${wrongText} for`,
     }),
   ];
 }
@@ -121,7 +121,7 @@ function describeUnfinished({ finished, warning }: CheckedFailure, limits: Drill
 }
 
 function isExempt(id: DrillFailure["id"], { exempt }: DrillLimits): boolean {
-  return [id, ...FAILURES[id].exemptWith].some((one) => exempt.includes(one));
+  return [id, ...FAILURES[id].exemptWith].some((failureId) => exempt.includes(failureId));
 }
 
 /** One line for each exceeded limit, which names the cluster and the failure. */

@@ -111,9 +111,9 @@ export const DRILL_HELP = formatHelpPage({
     "",
     "Database settings for --set (nodes counts servers or pods, and cluster.replicas counts copies)",
     ...layOutLabelled(
-      groupBy(PRESETS, ({ database }) => database.name).map(([first]) => [
-        `  ${[first.name, first.alias?.toLowerCase() ?? []].flat().join(", ")}`,
-        [listSettingNames(first).join(", ")],
+      groupBy(PRESETS, ({ database }) => database.name).map(([firstPreset]) => [
+        `  ${[firstPreset.name, firstPreset.alias?.toLowerCase() ?? []].flat().join(", ")}`,
+        [listSettingNames(firstPreset).join(", ")],
       ]),
     ),
     "",
@@ -128,23 +128,24 @@ export const DRILL_HELP = formatHelpPage({
 
 function parsePresets(text: string | undefined): readonly Preset[] {
   const presets = (text?.split(/[,\n]/) ?? []).map((word) => {
-    const name = ACCEPTED_PRESETS.find((known) => known === word.trim().toLowerCase());
+    const name = ACCEPTED_PRESETS.find((candidate) => candidate === word.trim().toLowerCase());
     if (name !== undefined) return presetNamed(name);
     const advice = `choose from ${ACCEPTED_PRESETS.join(", ")}${adviseOnPreset(word.trim())}`;
     throw new InputError(`--preset: unknown preset ${JSON.stringify(word)}; ${advice}`);
   });
-  const repeated = presets.find((preset, at) => presets.indexOf(preset) < at);
-  if (repeated !== undefined) throw new InputError(`--preset: ${repeated.name} is given twice. List it once.`);
+  const repeatedPreset = presets.find((preset, index) => presets.indexOf(preset) < index);
+  if (repeatedPreset !== undefined)
+    throw new InputError(`--preset: ${repeatedPreset.name} is given twice. List it once.`);
   return presets;
 }
 
 /** Reads a flag that lists failures. */
 export function parseFailures(flag: string, text: string | undefined): readonly FailureId[] {
   return (text?.split(/[,\n]/) ?? []).map((word) => {
-    const id = FAILURE_IDS.find((known) => known === word.trim());
+    const id = FAILURE_IDS.find((candidate) => candidate === word.trim());
     if (id !== undefined) return id;
-    const containing = FAILURE_IDS.find((known) => known.split("-").includes(word.trim()));
-    const advice = `choose from ${FAILURE_IDS.join(", ")}${formatSuggestion(containing) || suggestWord(word, FAILURE_IDS)}`;
+    const partialMatch = FAILURE_IDS.find((failureId) => failureId.split("-").includes(word.trim()));
+    const advice = `choose from ${FAILURE_IDS.join(", ")}${formatSuggestion(partialMatch) || suggestWord(word, FAILURE_IDS)}`;
     throw new InputError(`--${flag}: unknown failure ${JSON.stringify(word)}; ${advice}`);
   });
 }
@@ -179,10 +180,10 @@ export function toDrillRequest(
   values: ParsedOptions<typeof DRILL_OPTIONS>,
   positionals: readonly string[],
 ): DrillRequest {
-  const [scenario, surplus] = positionals;
-  if (surplus !== undefined)
+  const [scenario, extraArgument] = positionals;
+  if (extraArgument !== undefined)
     throw new InputError(
-      `Unexpected argument ${JSON.stringify(surplus)}: drill takes one scenario. Use --preset or --set to compare clusters.`,
+      `Unexpected argument ${JSON.stringify(extraArgument)}: drill takes one scenario. Use --preset or --set to compare clusters.`,
     );
   if (values.json && values.markdown)
     throw new InputError("--markdown: cannot be combined with --json. Choose one format.");

@@ -18,14 +18,14 @@ export function formatDrillOutput(
   { format, details, suggest }: DrillRequest,
   outcome: DrillOutcome,
   report: DrillReport,
-  exceeded: readonly string[],
+  exceededLimits: readonly string[],
   origins: readonly ClusterOrigin[],
 ): string {
   if (format === "json") return `${JSON.stringify(report, undefined, 2)}\n`;
   if (format === "text")
     return details
-      ? formatDrillDetails(outcome, exceeded, origins)
-      : formatDrillBrief(outcome, exceeded, suggest, origins);
+      ? formatDrillDetails(outcome, exceededLimits, origins)
+      : formatDrillBrief(outcome, exceededLimits, suggest, origins);
   const markdown = formatDrillMarkdown(outcome.table, outcome);
   return markdown.split("\n").map(removeControlCharacters).join("\n");
 }

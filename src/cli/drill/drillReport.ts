@@ -103,7 +103,7 @@ function reportFailure(
     realFindings: listRealFindings(column, id),
     searches: reportSearches(result),
     ...(suggestions && {
-      suggestions: (suggestions.get(id)?.suggestions ?? []).map((one) => reportSuggestion(one, id)),
+      suggestions: (suggestions.get(id)?.suggestions ?? []).map((suggestion) => reportSuggestion(suggestion, id)),
     }),
     scenario,
   };
@@ -124,15 +124,15 @@ export function buildDrillReport({ table, searches, suggestions }: DrillOutcome)
     seeds: table.seeds,
     faultLengthSeconds: toSeconds(table.longestFault),
     method: describeMethod(table),
-    clusters: table.columns.map((column, at) => ({
+    clusters: table.columns.map((column, index) => ({
       name: column.name,
       faultLengthSeconds: toSeconds(column.faultLength),
       ...describeColumn(column, [column]),
       failures: column.cells.flatMap((cell) =>
-        "result" in cell ? [reportFailure(cell, column, suggestions[at])] : [],
+        "result" in cell ? [reportFailure(cell, column, suggestions[index])] : [],
       ),
       notApplicable: column.cells.flatMap((cell) => ("reason" in cell ? [{ id: cell.id, reason: cell.reason }] : [])),
-      ...reportLossSearch(searches[at]),
+      ...reportLossSearch(searches[index]),
     })),
   };
 }

@@ -52,12 +52,12 @@ async function suggestForColumn(
   runner: TrialRunner,
   report: (text: string) => void,
 ): Promise<ColumnSuggestions> {
-  const found = new Map<FailureId, SuggestionSearch>();
+  const searchesByFailure = new Map<FailureId, SuggestionSearch>();
   for (const { id } of column.cells.filter((cell) => isBadCell(column, cell.id))) {
     report(`trying changes for ${id}`);
-    found.set(id, await findSuggestions(column, id, seeds, runner));
+    searchesByFailure.set(id, await findSuggestions(column, id, seeds, runner));
   }
-  return found;
+  return searchesByFailure;
 }
 
 export async function executeDrill(
@@ -72,24 +72,24 @@ export async function executeDrill(
   );
   const searches: LossSearch[] = [];
   const suggestions: ColumnSuggestions[] = [];
-  for (const [at, column] of table.columns.entries()) {
-    const report = (text: string): void => onProgress?.(`cluster ${at + 1}/${table.columns.length}: ${text}`);
+  for (const [index, column] of table.columns.entries()) {
+    const report = (text: string): void => onProgress?.(`cluster ${index + 1}/${table.columns.length}: ${text}`);
     const reportSearch = (search: LossSearch): void => {
       if (search.status === "searching") report(formatSearchProgress(search.level));
     };
-    const worst = findWorstFailure(column);
+    const worstFailure = findWorstFailure(column);
     if (suggest) suggestions.push(await suggestForColumn(column, table.seeds, runner, report));
-    else if (remedy && worst !== undefined && column === findRemedyColumn(table)) {
+    else if (remedy && worstFailure !== undefined && column === findRemedyColumn(table)) {
       let runs = 0;
-      const counting: TrialRunner = {
+      const countingRunner: TrialRunner = {
         run: async (task, signal) => {
           const result = await runner.run(task, signal);
           runs += 1;
-          onProgress?.(`the worst failure is ${worst}; trying changes, ${runs} runs so far`);
+          onProgress?.(`the worst failure is ${worstFailure}; trying changes, ${runs} runs so far`);
           return result;
         },
       };
-      suggestions.push(new Map([[worst, await findRemedy(column, worst, table.seeds, counting)]]));
+      suggestions.push(new Map([[worstFailure, await findRemedy(column, worstFailure, table.seeds, countingRunner)]]));
     }
     if (findLoss || diskLoss) searches.push(await findShortestLoss(column, diskLoss, runner, reportSearch));
   }

@@ -9,20 +9,20 @@ export type Take<List> = <Entry>(list: List, entries: readonly Entry[]) => reado
  */
 export function fitToLines<List>(
   maxLines: number,
-  cuts: readonly (readonly [list: List, least: number])[],
-  layOut: (take: Take<List>, omitted: ReadonlyMap<List, number>) => readonly string[],
+  shortenableLists: readonly (readonly [list: List, least: number])[],
+  layOut: (takeEntries: Take<List>, omittedCounts: ReadonlyMap<List, number>) => readonly string[],
 ): readonly string[] {
-  const omitted = new Map<List, number>();
-  const kept = new Map<List, number>();
-  const take: Take<List> = (list, entries) => {
-    kept.set(list, entries.length - (omitted.get(list) ?? 0));
-    return entries.slice(0, kept.get(list));
+  const omittedCounts = new Map<List, number>();
+  const keptCounts = new Map<List, number>();
+  const takeEntries: Take<List> = (list, entries) => {
+    keptCounts.set(list, entries.length - (omittedCounts.get(list) ?? 0));
+    return entries.slice(0, keptCounts.get(list));
   };
-  let lines = layOut(take, omitted);
-  for (const [list, least] of cuts)
-    while (lines.length > maxLines && (kept.get(list) ?? 0) > least) {
-      omitted.set(list, (omitted.get(list) ?? 0) + 1);
-      lines = layOut(take, omitted);
+  let lines = layOut(takeEntries, omittedCounts);
+  for (const [list, minEntries] of shortenableLists)
+    while (lines.length > maxLines && (keptCounts.get(list) ?? 0) > minEntries) {
+      omittedCounts.set(list, (omittedCounts.get(list) ?? 0) + 1);
+      lines = layOut(takeEntries, omittedCounts);
     }
   return lines;
 }

@@ -49,7 +49,7 @@ export function replacePreset(
   const keepsShardOption = (option: string): boolean => !Object.hasOwn(preset.shards ?? {}, option);
   const { settings = {}, ...options } = setup.cluster ?? {};
   const clientOptions = isSameDatabase ? [] : CLIENT_OPTIONS.filter((path) => readOption(setup, path) !== undefined);
-  const replaced = [
+  const dropped = [
     ...Object.keys(options).flatMap((option) => (keepsClusterOption(option) ? [] : `cluster.${option}`)),
     ...Object.keys(settings).flatMap((name) =>
       keepsSetting(name) || setsSize(name) ? [] : `cluster.settings.${name}`,
@@ -71,8 +71,8 @@ export function replacePreset(
       ...(shards && { shards: pickOptions(shards, keepsShardOption) }),
     },
     warnings:
-      replaced.length === 0
+      dropped.length === 0
         ? []
-        : [`--preset replaces the scenario's ${formatList(replaced)}. Use --set to override an option of a preset.`],
+        : [`--preset replaces the scenario's ${formatList(dropped)}. Use --set to override an option of a preset.`],
   };
 }

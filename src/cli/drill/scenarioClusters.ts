@@ -22,9 +22,9 @@ export interface InputFile {
 }
 
 function describeIgnoredSections(file: ScenarioFile): readonly string[] {
-  const ignored = (["actions", "expect", "require"] as const).filter((name) => (file[name]?.length ?? 0) > 0);
-  if (ignored.length === 0) return [];
-  const names = formatList(ignored.map((name) => `"${name}"`));
+  const ignoredSections = (["actions", "expect", "require"] as const).filter((name) => (file[name]?.length ?? 0) > 0);
+  if (ignoredSections.length === 0) return [];
+  const names = formatList(ignoredSections.map((name) => `"${name}"`));
   return [
     `The drill runs its own failures, and ignores the scenario's ${names}. Use "sim" to run the scenario itself.`,
   ];
@@ -32,10 +32,10 @@ function describeIgnoredSections(file: ScenarioFile): readonly string[] {
 
 /** Adds a number to every name that an earlier cluster already has. */
 export function numberRepeatedNames<Cluster extends InputCluster>(clusters: readonly Cluster[]): readonly Cluster[] {
-  const taken: string[] = [];
+  const usedNames: string[] = [];
   return clusters.map((cluster) => {
-    const name = chooseDistinctName(cluster.name, taken);
-    taken.push(name);
+    const name = chooseDistinctName(cluster.name, usedNames);
+    usedNames.push(name);
     return { ...cluster, name };
   });
 }
@@ -45,9 +45,9 @@ export function clustersOfScenarios(inputs: readonly InputFile[]): ScenarioResul
   const setups = inputs.map(({ file }) => checkSetup(file));
   const invalid = setups.find((setup) => !setup.ok);
   if (invalid !== undefined) return invalid;
-  const named = nameClusters(setups.flatMap((setup) => (setup.ok ? [setup.value] : [])));
-  const clusters = named.map(({ name, setup }, at) => {
-    const { file, warnings } = present(inputs[at], "a scenario");
+  const namedClusters = nameClusters(setups.flatMap((setup) => (setup.ok ? [setup.value] : [])));
+  const clusters = namedClusters.map(({ name, setup }, index) => {
+    const { file, warnings } = present(inputs[index], "a scenario");
     return { name: file.title?.trim() || name, setup, warnings: [...warnings, ...describeIgnoredSections(file)] };
   });
   return { ok: true, value: numberRepeatedNames(clusters) };

@@ -20,16 +20,16 @@ function breakLongWord(word: string, width: number): readonly string[] {
   if (measureWidth(word) <= width) return [word];
   const pieces: string[] = [];
   for (const { segment } of new Intl.Segmenter("en").segment(word)) {
-    const last = pieces.pop() ?? "";
-    pieces.push(...(measureWidth(last + segment) <= width ? [last + segment] : [last, segment]));
+    const lastPiece = pieces.pop() ?? "";
+    pieces.push(...(measureWidth(lastPiece + segment) <= width ? [lastPiece + segment] : [lastPiece, segment]));
   }
   return pieces;
 }
 
 /** Keeps a number with its unit. Breaks long words, because a name need not have spaces. An empty text has no lines. */
 export function wrap(text: string, width: number): readonly string[] {
-  const joined = removeControlCharacters(text).replace(/(?<=\d) (?=m?s\b)|(?<=\[\d+\]) /g, NO_BREAK_SPACE);
-  const lines = joined === "" ? [] : wrapAtSpaces(joined, width);
+  const unbreakableText = removeControlCharacters(text).replace(/(?<=\d) (?=m?s\b)|(?<=\[\d+\]) /g, NO_BREAK_SPACE);
+  const lines = unbreakableText === "" ? [] : wrapAtSpaces(unbreakableText, width);
   return lines.flatMap((line) => breakLongWord(line.replaceAll(NO_BREAK_SPACE, " "), width));
 }
 
@@ -37,7 +37,7 @@ export function wrap(text: string, width: number): readonly string[] {
 function joinCells(cells: Row, widths: readonly number[]): readonly string[] {
   return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
     widths
-      .map((width, at) => padToWidth(cells[at]?.[line] ?? "", width))
+      .map((width, index) => padToWidth(cells[index]?.[line] ?? "", width))
       .join(GAP)
       .trimEnd(),
   );
@@ -45,7 +45,7 @@ function joinCells(cells: Row, widths: readonly number[]): readonly string[] {
 
 function layOutRow(row: Row, widths: readonly number[]): readonly string[] {
   return joinCells(
-    widths.map((width, at) => (row[at] ?? []).flatMap((paragraph) => wrap(paragraph, width))),
+    widths.map((width, index) => (row[index] ?? []).flatMap((paragraph) => wrap(paragraph, width))),
     widths,
   );
 }
@@ -75,8 +75,8 @@ function layOutColumns(columns: readonly DrillColumn[], failures: readonly Failu
   const widths = [titleWidth, LABEL_WIDTH, ...columns.map(() => width)];
   return [
     ...layOutRow([["Failure"], [], ...columns.map(({ name }) => [name])], widths),
-    ...failures.flatMap((failure, at) => [
-      ...(isStacked || at === 0 ? [drawRule(widths)] : []),
+    ...failures.flatMap((failure, index) => [
+      ...(isStacked || index === 0 ? [drawRule(widths)] : []),
       ...layOutFailure(failure, widths, isStacked),
     ]),
   ];
@@ -87,17 +87,17 @@ export function layOutClusters(
   columns: readonly DrillColumn[],
   listRows: (columns: readonly DrillColumn[]) => readonly FailureRows[],
 ): readonly string[] {
-  const [first, rest] = [columns.slice(0, MAX_CLUSTERS_PER_TABLE), columns.slice(MAX_CLUSTERS_PER_TABLE)];
+  const [head, tail] = [columns.slice(0, MAX_CLUSTERS_PER_TABLE), columns.slice(MAX_CLUSTERS_PER_TABLE)];
   return [
-    ...layOutColumns(first, listRows(first)),
-    ...(rest.length === 0 ? [] : ["", ...layOutClusters(rest, listRows)]),
+    ...layOutColumns(head, listRows(head)),
+    ...(tail.length === 0 ? [] : ["", ...layOutClusters(tail, listRows)]),
   ];
 }
 
 /** Gives each phrase its own line if that takes no more room than running text. */
 function wrapPhrases(phrases: readonly string[], width: number): readonly string[] {
-  const [stacked, running] = [phrases.flatMap((text) => wrap(text, width)), wrap(phrases.join("; "), width)];
-  return stacked.length <= running.length ? stacked : running;
+  const [stackedLines, inlineLines] = [phrases.flatMap((text) => wrap(text, width)), wrap(phrases.join("; "), width)];
+  return stackedLines.length <= inlineLines.length ? stackedLines : inlineLines;
 }
 
 /** Puts the writes and searches of one cluster side by side, and divides the width so that the fewest cells wrap. */
@@ -107,16 +107,16 @@ export function layOutCompactly(failures: readonly FailureRows[]): readonly stri
     ...failures.map(({ title, rows }) => [[title], ...rows.map(({ cells }) => cells.flat().map(({ text }) => text))]),
   ];
   const titleWidth = Math.max(...failures.map(({ title }) => title.length));
-  const rest = TEXT_COLUMNS - titleWidth - 2 * GAP.length;
-  return Array.from({ length: rest - 2 * MIN_CELL_WIDTH + 1 }, (_, at) => MIN_CELL_WIDTH + at)
+  const remainingWidth = TEXT_COLUMNS - titleWidth - 2 * GAP.length;
+  return Array.from({ length: remainingWidth - 2 * MIN_CELL_WIDTH + 1 }, (_, index) => MIN_CELL_WIDTH + index)
     .map((writesWidth) => {
-      const widths = [titleWidth, writesWidth, rest - writesWidth];
+      const widths = [titleWidth, writesWidth, remainingWidth - writesWidth];
       return table.flatMap((row) =>
         joinCells(
-          widths.map((width, at) => wrapPhrases(row[at] ?? [], width)),
+          widths.map((width, index) => wrapPhrases(row[index] ?? [], width)),
           widths,
         ),
       );
     })
-    .reduce((best, lines) => (lines.length < best.length ? lines : best));
+    .reduce((shortest, lines) => (lines.length < shortest.length ? lines : shortest));
 }

@@ -45,36 +45,40 @@ function reportedCase(label: string, settings: readonly SweptSetting[]): Reporte
 type Combinations = readonly (readonly SweptSetting[])[];
 
 /** Labels a combination with the options that vary. Returns undefined if none does. */
-function labelCombination(settings: readonly SweptSetting[], all: Combinations): string | undefined {
-  const differing = settings.filter(({ value }, at) => all.some((other) => other[at]?.value !== value));
-  const words = differing.map(({ key, value }) => `${key}=${formatSweptValue(value)}`);
-  return words.length === 0 ? undefined : words.join(" ");
+function labelCombination(settings: readonly SweptSetting[], combinations: Combinations): string | undefined {
+  const varied = settings.filter(({ value }, index) =>
+    combinations.some((combination) => combination[index]?.value !== value),
+  );
+  const labels = varied.map(({ key, value }) => `${key}=${formatSweptValue(value)}`);
+  return labels.length === 0 ? undefined : labels.join(" ");
 }
 
 /** Finds options that made no difference in any run, such as the write quorum in asynchronous mode. */
-function findIneffectiveOptions(all: Combinations, trials: readonly (readonly Trial[])[]): readonly string[] {
-  const texts = trials.map((own) => JSON.stringify(own));
-  const keys = all[0]?.map(({ key }) => key) ?? [];
-  return keys.filter((_, at) => {
-    const others = all.map((settings) => JSON.stringify(settings.filter((_, position) => position !== at)));
-    const found = new Set(others.map((other, position) => `${other} ${texts[position]}`));
-    const different = new Set(others).size;
-    return different < all.length && found.size === different;
+function findIneffectiveOptions(combinations: Combinations, trials: readonly (readonly Trial[])[]): readonly string[] {
+  const texts = trials.map((runs) => JSON.stringify(runs));
+  const keys = combinations[0]?.map(({ key }) => key) ?? [];
+  return keys.filter((_, index) => {
+    const otherSettings = combinations.map((settings) =>
+      JSON.stringify(settings.filter((_, position) => position !== index)),
+    );
+    const outcomes = new Set(otherSettings.map((settingsText, position) => `${settingsText} ${texts[position]}`));
+    const different = new Set(otherSettings).size;
+    return different < combinations.length && outcomes.size === different;
   });
 }
 
 /** Names the cases after `options`. Those that made no difference are mentioned once, and their cases are merged. */
 function conclude(
-  all: Combinations,
+  combinations: Combinations,
   trials: readonly (readonly Trial[])[],
   options: readonly ShortOption[],
 ): Conclusion {
-  const idle = findIneffectiveOptions(all, trials);
-  const effective = options.filter(({ key }) => !idle.includes(key));
+  const unused = findIneffectiveOptions(combinations, trials);
+  const effective = options.filter(({ key }) => !unused.includes(key));
   const byLabel = new Map(
-    trials.map((own, at) => [effective.map(({ name, values }) => `${name}=${values[at]}`).join(" "), own]),
+    trials.map((runs, index) => [effective.map(({ name, values }) => `${name}=${values[index]}`).join(" "), runs]),
   );
-  const notes = idle.length === 0 ? [] : [`Changing ${formatList(idle)} made no difference in any run.`];
+  const notes = unused.length === 0 ? [] : [`Changing ${formatList(unused)} made no difference in any run.`];
   if (byLabel.size < 2) {
     return {
       verdict: notes[0] ?? "There is nothing to compare. Use --set to give an option several values.",
@@ -83,25 +87,27 @@ function conclude(
   }
   const seeds = trials[0]?.length ?? 0;
   const { verdict, findings } = concludeComparison(
-    [...byLabel].map(([label, own]) => buildComparedCase(`"${label}"`, own)),
+    [...byLabel].map(([label, runs]) => buildComparedCase(`"${label}"`, runs)),
     { noun: "case", scope: `over ${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}` },
   );
   return { verdict: [verdict, ...notes].join(" "), findings };
 }
 
 /** The conclusion for JSON and CSV: one paragraph, with the full names and values of the options. */
-function writeConclusion(all: Combinations, trials: readonly (readonly Trial[])[]): string {
-  const options = shortenOptions(all).map(({ key }) => {
-    const values = all.map((settings) => formatSweptValue(settings.find((one) => one.key === key)?.value));
+function writeConclusion(combinations: Combinations, trials: readonly (readonly Trial[])[]): string {
+  const options = shortenOptions(combinations).map(({ key }) => {
+    const values = combinations.map((settings) =>
+      formatSweptValue(settings.find((setting) => setting.key === key)?.value),
+    );
     return { key, name: key, values, notes: [] };
   });
-  const conclusion = conclude(all, trials, options);
+  const conclusion = conclude(combinations, trials, options);
   return [conclusion.verdict, ...formatFindings(conclusion)].join(" ");
 }
 
-function tabulate(all: Combinations, trials: readonly (readonly Trial[])[]): ResultTable {
-  const options = shortenOptions(all);
-  return buildComparisonTable(options, trials, conclude(all, trials, options));
+function tabulate(combinations: Combinations, trials: readonly (readonly Trial[])[]): ResultTable {
+  const options = shortenOptions(combinations);
+  return buildComparisonTable(options, trials, conclude(combinations, trials, options));
 }
 
 function createReporter(name: string, combinations: Combinations): ExperimentReporter {
@@ -112,7 +118,7 @@ function createReporter(name: string, combinations: Combinations): ExperimentRep
     cases,
     listRunWarnings: (trials) =>
       formatCaseWarnings(
-        cases.flatMap(({ label }, at) => collectCaseWarnings(label, trials[at] ?? [])),
+        cases.flatMap(({ label }, index) => collectCaseWarnings(label, trials[index] ?? [])),
         cases.length,
       ),
     trailingFields: CLIENT_FIELDS,
@@ -130,9 +136,9 @@ function serialiseInputs(file: ScenarioFile): string {
 
 /** The file is loaded before the settings apply, so every case would silently run with the same vectors. */
 function checkSameTexts(original: ScenarioFile, changed: ScenarioFile): void {
-  const [before, after] = [scenarioDataFile(original), scenarioDataFile(changed)];
+  const [originalData, changedData] = [scenarioDataFile(original), scenarioDataFile(changed)];
   for (const key of ["embedder", "textColumn"] as const) {
-    if (after !== undefined && after[key] !== before?.[key])
+    if (changedData !== undefined && changedData[key] !== originalData?.[key])
       throw new InputError(`--set cannot change workload.dataset.${key}. Write one scenario for each value.`);
   }
 }
@@ -140,29 +146,29 @@ function checkSameTexts(original: ScenarioFile, changed: ScenarioFile): void {
 async function open(name: string | undefined, combinations: Combinations): Promise<PreparedExperiment> {
   if (name === undefined)
     throw new InputError("compare: no scenario is given. Name a file or a built-in scenario, as in compare two-am");
-  const found = await findScenarioFile(name);
-  if (!found.ok) throw new InputError(`${name}: ${found.problem}`);
-  const whole = compileScenario(found.value);
-  if (!whole.ok) throw new InputError(`${name}: ${whole.problem}`);
+  const scenarioFile = await findScenarioFile(name);
+  if (!scenarioFile.ok) throw new InputError(`${name}: ${scenarioFile.problem}`);
+  const compiled = compileScenario(scenarioFile.value);
+  if (!compiled.ok) throw new InputError(`${name}: ${compiled.problem}`);
   const inputs = createHash();
-  const { cases: told, ...telling } = createReporter(name, combinations);
-  const warned: CaseWarning[] = [];
-  const cases = combinations.map((settings, at) => {
-    const changed = applySweptSettings(found.value, settings);
+  const { cases: reportedCases, ...reporter } = createReporter(name, combinations);
+  const caseWarnings: CaseWarning[] = [];
+  const cases = combinations.map((settings, index) => {
+    const changed = applySweptSettings(scenarioFile.value, settings);
     if (!changed.ok) throw new InputError(`${name} with these settings: ${changed.problem}`);
-    checkSameTexts(found.value, changed.value);
+    checkSameTexts(scenarioFile.value, changed.value);
     // Compiling here rejects incompatible settings before any trial runs.
     for (const warning of new Set(compileForSeed(changed.value, 0).warnings)) {
-      warned.push({ label: present(told[at], "a case").label, text: warning });
+      caseWarnings.push({ label: present(reportedCases[index], "a case").label, text: warning });
     }
     feedText(inputs, serialiseInputs(changed.value));
     return {
-      ...present(told[at], "a case"),
+      ...present(reportedCases[index], "a case"),
       trial: (seed: number) => runComparisonTrial(compileForSeed(changed.value, seed)),
     };
   });
-  const warnings = [...found.warnings, ...formatCaseWarnings(warned, cases.length)];
-  return { ...telling, cases, inputs: hashText(inputs), warnings };
+  const warnings = [...scenarioFile.warnings, ...formatCaseWarnings(caseWarnings, cases.length)];
+  return { ...reporter, cases, inputs: hashText(inputs), warnings };
 }
 
 /** All combinations of the values in the `--set` flags. The text `set` has one line for each flag. */

@@ -25,13 +25,13 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
   // A sharded cluster measures recall on client searches. An unsharded one uses fixed test queries.
   const recall = answers === undefined ? report.recallAtK : { mean: reads.recall, least: reads.leastRecall };
   const waits = latencies.answersAtClient();
-  const waited = quantilesOf(waits);
+  const latencyQuantiles = quantilesOf(waits);
   const optional = {
     // These four are for consumers of `--part` files. The summary pools the latencies of all runs instead.
     clientWriteP50: latencyMs.client.write.p50,
     clientWriteP99: latencyMs.client.write.p99,
-    clientReadP50: waited.p50,
-    clientReadP99: waited.p99,
+    clientReadP50: latencyQuantiles.p50,
+    clientReadP99: latencyQuantiles.p99,
     recall: recall.mean,
     leastRecall: recall.least,
     read: answers?.read ?? null,
@@ -130,12 +130,12 @@ export const CLIENT_FIELDS: readonly string[] = Object.keys(summariseClients([])
 
 /** The summary of many runs: counts and quantiles over all runs together, and means of recall and unavailable time. */
 export function summariseComparison(trials: readonly Trial[]) {
-  const sum = (name: string) => sumMetric(trials, name);
+  const sumOf = (name: string) => sumMetric(trials, name);
   const writes = collectDistributions(trials, "clientWrites");
   const reads = collectDistributions(trials, "clientReads");
   const searches = collectDistributions(trials, "clientSearches");
   const [recalls, leastRecalls] = [collectMetric(trials, "recall"), collectMetric(trials, "leastRecall")];
-  const [read, busiest] = [collectMetric(trials, "read"), collectMetric(trials, "busiest")];
+  const [searchedShares, busiest] = [collectMetric(trials, "read"), collectMetric(trials, "busiest")];
   const worstShard = collectMetric(trials, "unavailableWorstShard");
   return {
     seeds: trials.length,
@@ -143,21 +143,21 @@ export function summariseComparison(trials: readonly Trial[]) {
     clientWriteLatencyP99Ms: quantileOf(writes, 0.99),
     clientReadLatencyP50Ms: quantileOf(reads, 0.5),
     clientReadLatencyP99Ms: quantileOf(reads, 0.99),
-    writesAcknowledged: sum("acknowledged"),
-    acknowledgedWritesLost: sum("lost"),
-    answers: sum("answers"),
-    staleReads: sum("stale"),
+    writesAcknowledged: sumOf("acknowledged"),
+    acknowledgedWritesLost: sumOf("lost"),
+    answers: sumOf("answers"),
+    staleReads: sumOf("stale"),
     unavailableSeconds: meanOrZero(collectMetric(trials, "unavailable")),
-    acknowledgedWritesMissing: sum("missing"),
-    writesUnknown: sum("unknown"),
-    writesFailed: sum("failed"),
-    writesSkipped: sum("skipped"),
+    acknowledgedWritesMissing: sumOf("missing"),
+    writesUnknown: sumOf("unknown"),
+    writesFailed: sumOf("failed"),
+    writesSkipped: sumOf("skipped"),
     searchRecallAtKMean: recalls.length === 0 ? null : meanOrZero(recalls),
     searchRecallAtKLeast:
-      leastRecalls.length === 0 ? null : leastRecalls.reduce((least, value) => Math.min(least, value), 1),
+      leastRecalls.length === 0 ? null : leastRecalls.reduce((lowest, value) => Math.min(lowest, value), 1),
     // The fraction of all items that were in the shards a search queried.
-    ...(read.length === 0 ? {} : { searchShareReadMean: meanOrZero(read) }),
-    seedsWithLosses: collectMetric(trials, "lost").filter((lost) => lost > 0).length,
+    ...(searchedShares.length === 0 ? {} : { searchShareReadMean: meanOrZero(searchedShares) }),
+    seedsWithLosses: collectMetric(trials, "lost").filter((lostCount) => lostCount > 0).length,
     clientSearchLatencyP50Ms: quantileOf(searches, 0.5),
     clientSearchLatencyP99Ms: quantileOf(searches, 0.99),
     // Utilisation of the busiest machine, from 0 to 1.
@@ -170,24 +170,24 @@ export function summariseComparison(trials: readonly Trial[]) {
           oneDeathFromStopSeconds: meanOrZero(collectMetric(trials, "oneDeathFromStop")),
           stoppedShardsMost: maxOrZero(collectMetric(trials, "stoppedShards")),
           bytesCopied: meanOrZero(collectMetric(trials, "bytesCopied")),
-          completeAnswers: sum("completeAnswers"),
-          partialAnswers: sum("partialAnswers"),
-          searchesUnanswered: sum("searchesUnanswered"),
+          completeAnswers: sumOf("completeAnswers"),
+          partialAnswers: sumOf("partialAnswers"),
+          searchesUnanswered: sumOf("searchesUnanswered"),
           busiestMachineSharePeak: meanOrZero(collectMetric(trials, "peakBusy")),
         }),
     ...(collectMetric(trials, "goodput").length === 0
       ? {}
       : {
-          readRequests: sum("requests"),
-          readAttempts: sum("attempts"),
-          readsDropped: sum("dropped"),
+          readRequests: sumOf("requests"),
+          readAttempts: sumOf("attempts"),
+          readsDropped: sumOf("dropped"),
           goodput: meanOrZero(collectMetric(trials, "goodput")),
         }),
-    ...(collectMetric(trials, "discarded").length === 0 ? {} : { writesDiscarded: sum("discarded") }),
+    ...(collectMetric(trials, "discarded").length === 0 ? {} : { writesDiscarded: sumOf("discarded") }),
     ...(collectMetric(trials, "oneInSync").length === 0
       ? {}
       : {
-          uncleanElections: sum("uncleanElections"),
+          uncleanElections: sumOf("uncleanElections"),
           oneInSyncSeconds: meanOrZero(collectMetric(trials, "oneInSync")),
         }),
     ...summariseClients(trials),
@@ -200,44 +200,44 @@ function readsItems(trials: readonly Trial[]): boolean {
 }
 
 function toFigures(trials: readonly Trial[]): Figures {
-  const found = summariseComparison(trials);
+  const summary = summariseComparison(trials);
   const {
     searchRecallAtKMean: recall,
     searchShareReadMean: searched = null,
     completeAnswers = 0,
     partialAnswers = 0,
-  } = found;
+  } = summary;
   const missed = recall === null ? null : 1 - recall;
   return {
-    lost: found.acknowledgedWritesLost - found.writesRecovered,
-    discarded: found.writesDiscarded ?? 0,
-    missing: found.acknowledgedWritesMissing,
-    failedWrites: computeShare(found.writesUnsuccessful + found.writesStalled, found.writesRequested),
+    lost: summary.acknowledgedWritesLost - summary.writesRecovered,
+    discarded: summary.writesDiscarded ?? 0,
+    missing: summary.acknowledgedWritesMissing,
+    failedWrites: computeShare(summary.writesUnsuccessful + summary.writesStalled, summary.writesRequested),
     failedReads: computeShare(
-      found.readsAndSearchesUnanswered + found.readsAndSearchesSkipped + found.readsAndSearchesStalled,
-      found.readsAndSearchesRequested,
+      summary.readsAndSearchesUnanswered + summary.readsAndSearchesSkipped + summary.readsAndSearchesStalled,
+      summary.readsAndSearchesRequested,
     ),
-    writeOutage: found.longestWriteOutageSeconds,
-    readOutage: Math.max(found.longestReadOutageSeconds, found.longestSearchOutageSeconds),
-    stale: computeShare(found.staleReads, found.answers),
-    writeP50: found.clientWriteLatencyP50Ms,
-    writeP99: found.clientWriteLatencyP99Ms,
-    readP50: found.clientReadLatencyP50Ms,
-    readP99: found.clientReadLatencyP99Ms,
-    searchP50: readsItems(trials) ? found.clientSearchLatencyP50Ms : null,
+    writeOutage: summary.longestWriteOutageSeconds,
+    readOutage: Math.max(summary.longestReadOutageSeconds, summary.longestSearchOutageSeconds),
+    stale: computeShare(summary.staleReads, summary.answers),
+    writeP50: summary.clientWriteLatencyP50Ms,
+    writeP99: summary.clientWriteLatencyP99Ms,
+    readP50: summary.clientReadLatencyP50Ms,
+    readP99: summary.clientReadLatencyP99Ms,
+    searchP50: readsItems(trials) ? summary.clientSearchLatencyP50Ms : null,
     ...(searched === null ? { missedByReplicas: missed } : { missed, searched }),
     partial: computeShare(partialAnswers, completeAnswers + partialAnswers),
-    underreplicated: found.underreplicatedSeconds ?? null,
-    exposure: found.oneDeathFromStopSeconds ?? null,
-    bytesCopied: found.bytesCopied ?? null,
+    underreplicated: summary.underreplicatedSeconds ?? null,
+    exposure: summary.oneDeathFromStopSeconds ?? null,
+    bytesCopied: summary.bytesCopied ?? null,
   };
 }
 
 /** Returns a combination's figures, both overall and per seed. */
 export function buildComparedCase(name: string, trials: readonly Trial[]): ComparedCase {
-  const whole = toFigures(trials);
+  const overallFigures = toFigures(trials);
   return {
-    ...whole,
+    ...overallFigures,
     name,
     acknowledged: sumMetric(trials, "acknowledged"),
     answers: sumMetric(trials, "answers"),
@@ -245,7 +245,9 @@ export function buildComparedCase(name: string, trials: readonly Trial[]): Compa
     recovered: sumMetric(trials, "recovered"),
     stalled: sumMetric(trials, "stalledWrites") + sumMetric(trials, "stalledReads"),
     mostMissed:
-      whole.missed === undefined ? null : maxOrZero(collectMetric(trials, "leastRecall").map((least) => 1 - least)),
+      overallFigures.missed === undefined
+        ? null
+        : maxOrZero(collectMetric(trials, "leastRecall").map((recall) => 1 - recall)),
     risk: RISKS[maxOrZero(collectMetric(trials, "risk"))],
     seeds: trials.map((trial) => toFigures([trial])),
   };

@@ -12,7 +12,7 @@ type Summary = ReturnType<typeof summariseComparison>;
 type Measure = readonly [
   label: string,
   format: (value: number) => string,
-  read: (summary: Summary) => number | null | undefined,
+  read: (totals: Summary) => number | null | undefined,
   visibility?: "unlessZero",
 ];
 
@@ -27,53 +27,53 @@ function computeIncompleteShare({
 
 /** In the order of the concerns. A measure that no case has, such as exposure without shards, gets no row. */
 const MEASURES: readonly Measure[] = [
-  ["Writes acknowledged", formatCount, (all) => all.writesAcknowledged],
-  ["Acknowledged writes lost", formatCount, (all) => all.acknowledgedWritesLost],
-  ["Lost, acknowledged after timeout", formatCount, (all) => all.writesLostAfterTimeout, "unlessZero"],
-  ["Lost, recovered by a restore", formatCount, (all) => all.writesRecovered, "unlessZero"],
-  ["Writes discarded by restores", formatCount, (all) => all.writesDiscarded],
-  ["Acknowledged writes missing", formatCount, (all) => all.acknowledgedWritesMissing, "unlessZero"],
-  ["Writes requested", formatCount, (all) => all.writesRequested],
-  ["Failed writes", formatCount, (all) => all.writesUnsuccessful],
-  ["Failed, acknowledged after timeout", formatCount, (all) => all.writesAcknowledgedAfterTimeout, "unlessZero"],
-  ["Writes still waiting", formatCount, (all) => all.writesStalled, "unlessZero"],
-  ["Longest write outage", formatMetricSeconds, (all) => all.longestWriteOutageSeconds],
+  ["Writes acknowledged", formatCount, (totals) => totals.writesAcknowledged],
+  ["Acknowledged writes lost", formatCount, (totals) => totals.acknowledgedWritesLost],
+  ["Lost, acknowledged after timeout", formatCount, (totals) => totals.writesLostAfterTimeout, "unlessZero"],
+  ["Lost, recovered by a restore", formatCount, (totals) => totals.writesRecovered, "unlessZero"],
+  ["Writes discarded by restores", formatCount, (totals) => totals.writesDiscarded],
+  ["Acknowledged writes missing", formatCount, (totals) => totals.acknowledgedWritesMissing, "unlessZero"],
+  ["Writes requested", formatCount, (totals) => totals.writesRequested],
+  ["Failed writes", formatCount, (totals) => totals.writesUnsuccessful],
+  ["Failed, acknowledged after timeout", formatCount, (totals) => totals.writesAcknowledgedAfterTimeout, "unlessZero"],
+  ["Writes still waiting", formatCount, (totals) => totals.writesStalled, "unlessZero"],
+  ["Longest write outage", formatMetricSeconds, (totals) => totals.longestWriteOutageSeconds],
   [
     "Time without a write quorum",
     formatMetricSeconds,
-    (all) => all.unavailableSecondsWorstShard ?? all.unavailableSeconds,
+    (totals) => totals.unavailableSecondsWorstShard ?? totals.unavailableSeconds,
   ],
-  ["Shards stopped (worst run)", formatCount, (all) => all.stoppedShardsMost],
-  ["Reads and searches requested", formatCount, (all) => all.readsAndSearchesRequested],
-  ["Reads and searches answered", formatCount, (all) => all.answers],
-  ["Reads and searches unanswered", formatCount, (all) => all.readsAndSearchesUnanswered],
-  ["Reads and searches skipped", formatCount, (all) => all.readsAndSearchesSkipped],
-  ["Reads and searches still waiting", formatCount, (all) => all.readsAndSearchesStalled, "unlessZero"],
+  ["Shards stopped (worst run)", formatCount, (totals) => totals.stoppedShardsMost],
+  ["Reads and searches requested", formatCount, (totals) => totals.readsAndSearchesRequested],
+  ["Reads and searches answered", formatCount, (totals) => totals.answers],
+  ["Reads and searches unanswered", formatCount, (totals) => totals.readsAndSearchesUnanswered],
+  ["Reads and searches skipped", formatCount, (totals) => totals.readsAndSearchesSkipped],
+  ["Reads and searches still waiting", formatCount, (totals) => totals.readsAndSearchesStalled, "unlessZero"],
   [
     "Longest read or search outage",
     formatMetricSeconds,
-    (all) => Math.max(all.longestReadOutageSeconds, all.longestSearchOutageSeconds),
+    (totals) => Math.max(totals.longestReadOutageSeconds, totals.longestSearchOutageSeconds),
   ],
-  ["Attempts, with retries and hedges", formatCount, (all) => all.readAttempts],
-  ["Dropped by the queue timeout", formatCount, (all) => all.readsDropped],
-  ["Goodput in the last 10 s", (rate) => `${rate.toFixed(1)}/s`, (all) => all.goodput],
-  ["Partial answers", formatCount, (all) => all.partialAnswers],
+  ["Attempts, with retries and hedges", formatCount, (totals) => totals.readAttempts],
+  ["Dropped by the queue timeout", formatCount, (totals) => totals.readsDropped],
+  ["Goodput in the last 10 s", (rate) => `${rate.toFixed(1)}/s`, (totals) => totals.goodput],
+  ["Partial answers", formatCount, (totals) => totals.partialAnswers],
   ["Incomplete searches", formatMetricShare, computeIncompleteShare],
-  ["Stale answers", formatCount, (all) => all.staleReads],
-  ["Search recall", formatMetricShare, (all) => all.searchRecallAtKMean],
-  ["Search recall (worst)", formatMetricShare, (all) => all.searchRecallAtKLeast],
-  ["Write latency p50", formatLatencyMs, (all) => all.clientWriteLatencyP50Ms],
-  ["Write latency p99", formatLatencyMs, (all) => all.clientWriteLatencyP99Ms],
-  ["Read and search latency p50", formatLatencyMs, (all) => all.clientReadLatencyP50Ms],
-  ["Read and search latency p99", formatLatencyMs, (all) => all.clientReadLatencyP99Ms],
-  ["Unclean elections", formatCount, (all) => all.uncleanElections],
-  ["Time with one in-sync replica", formatMetricSeconds, (all) => all.oneInSyncSeconds],
-  ["Time under-replicated", formatMetricSeconds, (all) => all.underreplicatedSeconds],
-  ["Exposure", formatMetricSeconds, (all) => all.oneDeathFromStopSeconds],
-  ["Data searched per query", formatMetricShare, (all) => all.searchShareReadMean],
-  ["Bytes copied", (bytes) => formatFileSize(Math.round(bytes)), (all) => all.bytesCopied],
-  ["Busiest machine, mean load", formatMetricShare, (all) => all.busiestMachineShareMean],
-  ["Busiest machine, peak load", formatMetricShare, (all) => all.busiestMachineSharePeak],
+  ["Stale answers", formatCount, (totals) => totals.staleReads],
+  ["Search recall", formatMetricShare, (totals) => totals.searchRecallAtKMean],
+  ["Search recall (worst)", formatMetricShare, (totals) => totals.searchRecallAtKLeast],
+  ["Write latency p50", formatLatencyMs, (totals) => totals.clientWriteLatencyP50Ms],
+  ["Write latency p99", formatLatencyMs, (totals) => totals.clientWriteLatencyP99Ms],
+  ["Read and search latency p50", formatLatencyMs, (totals) => totals.clientReadLatencyP50Ms],
+  ["Read and search latency p99", formatLatencyMs, (totals) => totals.clientReadLatencyP99Ms],
+  ["Unclean elections", formatCount, (totals) => totals.uncleanElections],
+  ["Time with one in-sync replica", formatMetricSeconds, (totals) => totals.oneInSyncSeconds],
+  ["Time under-replicated", formatMetricSeconds, (totals) => totals.underreplicatedSeconds],
+  ["Exposure", formatMetricSeconds, (totals) => totals.oneDeathFromStopSeconds],
+  ["Data searched per query", formatMetricShare, (totals) => totals.searchShareReadMean],
+  ["Bytes copied", (bytes) => formatFileSize(Math.round(bytes)), (totals) => totals.bytesCopied],
+  ["Busiest machine, mean load", formatMetricShare, (totals) => totals.busiestMachineShareMean],
+  ["Busiest machine, peak load", formatMetricShare, (totals) => totals.busiestMachineSharePeak],
 ];
 
 const METHOD_NOTE =
@@ -87,8 +87,8 @@ export function buildComparisonTable(
   conclusion: Conclusion,
 ): ResultTable {
   const summaries = trials.map(summariseComparison);
-  const rows = MEASURES.flatMap(([label, format, read, visibility]) => {
-    const values = summaries.map((summary) => read(summary) ?? undefined);
+  const rows = MEASURES.flatMap(([label, format, getValue, visibility]) => {
+    const values = summaries.map((totals) => getValue(totals) ?? undefined);
     return values.every((value) => value === undefined || (value === 0 && visibility === "unlessZero"))
       ? []
       : [[label, ...values.map((value) => (value === undefined ? "-" : format(value)))]];

@@ -16,14 +16,17 @@ function maskTimes(warning: string): string {
 
 /** The warnings of one run as a field of its trial. One surplus repetition is kept, to show that there were more. */
 export function packWarnings(warnings: readonly string[]): Trial {
-  const kept = groupBy(new Set(warnings), maskTimes).flatMap((alike) => alike.slice(0, MAX_LISTED_TIMES + 1));
-  return kept.length === 0 ? {} : { warnings: kept.join("\n") };
+  const sample = groupBy(new Set(warnings), maskTimes).flatMap((repeats) => repeats.slice(0, MAX_LISTED_TIMES + 1));
+  return sample.length === 0 ? {} : { warnings: sample.join("\n") };
 }
 
-function describeRepetitions(alike: readonly string[]): string {
-  const times = [...new Set(alike.flatMap((warning) => warning.match(TIME_PATTERN)?.[0] ?? []))];
-  const listed = [...times.slice(1, MAX_LISTED_TIMES), ...(times.length > MAX_LISTED_TIMES ? ["other times"] : [])];
-  return listed.length === 0 ? "" : ` (also at ${formatList(listed)})`;
+function describeRepetitions(repeats: readonly string[]): string {
+  const times = [...new Set(repeats.flatMap((warning) => warning.match(TIME_PATTERN)?.[0] ?? []))];
+  const listedTimes = [
+    ...times.slice(1, MAX_LISTED_TIMES),
+    ...(times.length > MAX_LISTED_TIMES ? ["other times"] : []),
+  ];
+  return listedTimes.length === 0 ? "" : ` (also at ${formatList(listedTimes)})`;
 }
 
 export interface CaseWarning {
@@ -38,7 +41,7 @@ export function collectCaseWarnings(label: string, trials: readonly Trial[]): re
   const perSeed = trials.flatMap(({ warnings }) =>
     typeof warnings === "string" ? groupBy(warnings.split("\n"), maskTimes) : [],
   );
-  return groupBy(perSeed, ([first]) => maskTimes(first)).map((seeds) => ({
+  return groupBy(perSeed, ([firstWarning]) => maskTimes(firstWarning)).map((seeds) => ({
     label,
     text: `${seeds[0][0]}${describeRepetitions(seeds[0])}`,
     ...(seeds.length < trials.length && {
@@ -47,19 +50,19 @@ export function collectCaseWarnings(label: string, trials: readonly Trial[]): re
   }));
 }
 
-function nameCases(affected: readonly CaseWarning[], caseCount: number): string {
-  if (affected.length === caseCount && affected.every(({ frequency }) => frequency === undefined)) {
+function nameCases(caseWarnings: readonly CaseWarning[], caseCount: number): string {
+  if (caseWarnings.length === caseCount && caseWarnings.every(({ frequency }) => frequency === undefined)) {
     return caseCount === 1 ? "" : "in every case: ";
   }
-  const names = affected
+  const names = caseWarnings
     .slice(0, MAX_NAMED_CASES)
     .map(({ label, frequency }) => (frequency === undefined ? label : `${label} (${frequency})`));
-  const omitted = affected.length - names.length;
-  return `with ${formatList(omitted === 0 ? names : [...names, `${omitted} more`])}: `;
+  const omittedCount = caseWarnings.length - names.length;
+  return `with ${formatList(omittedCount === 0 ? names : [...names, `${omittedCount} more`])}: `;
 }
 
 export function formatCaseWarnings(warnings: readonly CaseWarning[], caseCount: number): readonly string[] {
-  const lines = groupBy(warnings, ({ text }) => text).map((same) => `${nameCases(same, caseCount)}${same[0].text}`);
+  const lines = groupBy(warnings, ({ text }) => text).map((group) => `${nameCases(group, caseCount)}${group[0].text}`);
   if (lines.length <= MAX_WARNINGS) return lines;
   const notice = `Only ${MAX_WARNINGS} of ${formatCount(lines.length)} warnings are shown. Compare fewer cases, or run one with sim, to see the others.`;
   return [...lines.slice(0, MAX_WARNINGS), notice];

@@ -98,32 +98,32 @@ function buildConfig(setting: DowntimeSetting, seed: number): RunConfig {
 
 /** Prepares the run for the crash: some replicas are down, others lack the last log entry, as the setting says. */
 function prepare(run: InlineRun, { replicas, alive, logs, electionTimeout: [, max] }: DowntimeSetting): void {
-  const others = replicaIds(replicas).filter((id) => id !== leader);
-  for (const id of others.slice(alive)) run.command({ kind: "crash", replicaId: id });
+  const followers = replicaIds(replicas).filter((id) => id !== leader);
+  for (const id of followers.slice(alive)) run.command({ kind: "crash", replicaId: id });
   run.runFor(max);
-  const behind = logs === "equal" ? [] : others.slice(Math.ceil(alive / 2), alive);
-  if (behind.length === 0) return;
-  for (const id of behind) run.command({ kind: "refuseWrites", replicaId: id });
+  const laggingFollowers = logs === "equal" ? [] : followers.slice(Math.ceil(alive / 2), alive);
+  if (laggingFollowers.length === 0) return;
+  for (const id of laggingFollowers) run.command({ kind: "refuseWrites", replicaId: id });
   const item = present(datasetByName("colours").items[0], "an item");
   const { embedding: values, payload } = present(item.drafts[0], "a draft");
   run.command({ kind: "write", client: clientId(1), draft: { kind: "put", id: item.id, values, payload } });
 }
 
 class ElectionTracker {
-  readonly #crashed: ReplicaId;
+  readonly #crashedLeader: ReplicaId;
   readonly #followers: number;
   readonly #crashedAt: Micros;
   readonly #candidates = new Map<number, number>();
-  readonly #heard = new Set<ReplicaId>();
+  readonly #informedReplicas = new Set<ReplicaId>();
   #term = 0;
   wonAt: Micros | undefined;
   heardAt: Micros | undefined;
   /** When a write issued after the crash was first acknowledged. */
   savedAt: Micros | undefined;
 
-  constructor(crashed: ReplicaId, alive: number, crashedAt: Micros) {
-    this.#crashed = crashed;
-    this.#followers = alive - 1;
+  constructor(crashedLeader: ReplicaId, aliveCount: number, crashedAt: Micros) {
+    this.#crashedLeader = crashedLeader;
+    this.#followers = aliveCount - 1;
     this.#crashedAt = crashedAt;
   }
 
@@ -131,22 +131,22 @@ class ElectionTracker {
     if (event.source === "client" && event.fact.kind === "writeAcknowledged") {
       if (between(this.#crashedAt, event.at) >= event.fact.latency) this.savedAt ??= event.at;
     }
-    if (event.source !== "replica" || event.replicaId === this.#crashed || this.heardAt !== undefined) return;
+    if (event.source !== "replica" || event.replicaId === this.#crashedLeader || this.heardAt !== undefined) return;
     const { fact, at, replicaId: id } = event;
     if (fact.kind === "electionStarted") {
       this.#candidates.set(fact.term, (this.#candidates.get(fact.term) ?? 0) + 1);
     } else if (fact.kind === "becameLeader") {
       this.#term = fact.term;
       this.wonAt = at;
-      this.#heard.clear();
-    } else if (fact.kind === "leaderHeard" && fact.term === this.#term) this.#heard.add(id);
-    if (this.wonAt !== undefined && this.#heard.size >= this.#followers) this.heardAt = at;
+      this.#informedReplicas.clear();
+    } else if (fact.kind === "leaderHeard" && fact.term === this.#term) this.#informedReplicas.add(id);
+    if (this.wonAt !== undefined && this.#informedReplicas.size >= this.#followers) this.heardAt = at;
   }
 
   /** True if the first election had several candidates and no winner. */
   firstSplit(): boolean {
-    const [first] = this.#candidates;
-    return first !== undefined && first[0] < this.#term && first[1] > 1;
+    const [firstTerm] = this.#candidates;
+    return firstTerm !== undefined && firstTerm[0] < this.#term && firstTerm[1] > 1;
   }
 }
 
@@ -162,20 +162,20 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
   const [, max] = setting.electionTimeout;
   const wait = micros(2 * max + nextFraction(rngStream(seed, CRASH_STREAM)) * heartbeatInterval);
   run.runUntil(after(run.state.now, wait));
-  const crashed = liveLeader(run.state)?.id ?? leader;
+  const crashedLeader = liveLeader(run.state)?.id ?? leader;
   const crashAt = run.state.now;
-  const elections = new ElectionTracker(crashed, setting.alive, crashAt);
+  const elections = new ElectionTracker(crashedLeader, setting.alive, crashAt);
   run.state.observer = combineObservers([{ fact: (event) => elections.fact(event) }]);
-  run.command(createKillCommand(crashed));
-  const writes = (setting.writesPerSecond ?? 0) > 0;
-  const isOver = () => elections.heardAt !== undefined && (!writes || elections.savedAt !== undefined);
+  run.command(createKillCommand(crashedLeader));
+  const hasWrites = (setting.writesPerSecond ?? 0) > 0;
+  const isOver = () => elections.heardAt !== undefined && (!hasWrites || elections.savedAt !== undefined);
   while (!isOver() && between(crashAt, run.state.now) < TRIAL_TIMEOUT) run.step();
-  const waited = (until: Micros | undefined) => toMillis(between(crashAt, until ?? after(crashAt, TRIAL_TIMEOUT)));
+  const millisSinceCrash = (at: Micros | undefined) => toMillis(between(crashAt, at ?? after(crashAt, TRIAL_TIMEOUT)));
   return {
-    heard: waited(elections.heardAt),
-    voted: waited(elections.wonAt),
+    heard: millisSinceCrash(elections.heardAt),
+    voted: millisSinceCrash(elections.wonAt),
     split: elections.firstSplit() ? 1 : 0,
-    ...(writes ? { saved: waited(elections.savedAt) } : {}),
+    ...(hasWrites ? { saved: millisSinceCrash(elections.savedAt) } : {}),
   };
 }
 
@@ -184,15 +184,15 @@ export function runDowntimeTrial(setting: DowntimeSetting, seed: number): Trial 
  * measure the time until every live replica has heard from the new leader.
  */
 export function summariseDowntime(trials: readonly Trial[]) {
-  const { count, ...heard } = quantilesOf(collectMetric(trials, "heard"));
-  const { count: _, ...voted } = quantilesOf(collectMetric(trials, "voted"));
-  const { count: saves, ...saved } = quantilesOf(collectMetric(trials, "saved"));
+  const { count, ...heardQuantiles } = quantilesOf(collectMetric(trials, "heard"));
+  const { count: _, ...votedQuantiles } = quantilesOf(collectMetric(trials, "voted"));
+  const { count: saves, ...acknowledgedQuantiles } = quantilesOf(collectMetric(trials, "saved"));
   return {
     trials: count,
-    ...heard,
+    ...heardQuantiles,
     splitVoteRate: meanOrZero(collectMetric(trials, "split")),
-    toMajorityVote: voted,
-    ...(saves === 0 ? {} : { toFirstWrite: saved }),
+    toMajorityVote: votedQuantiles,
+    ...(saves === 0 ? {} : { toFirstWrite: acknowledgedQuantiles }),
   };
 }
 
@@ -218,14 +218,14 @@ function tabulateDowntime(
   const [min, max] = electionTimeout.map((timeout) => toMillis(timeout).toLocaleString("en-US"));
   const limitMs = toMillis(TRIAL_TIMEOUT);
   const splits = trials.filter(({ split }) => split === 1).length;
-  const abandoned = trials.filter((trial) => MILESTONES.some(([metric]) => trial[metric] === limitMs)).length;
-  const abandonedNote = `The cluster did not recover in ${formatTrials(abandoned)}. The table counts each wait that never ended as ${formatCount(limitMs)} ms.`;
+  const abandonedCount = trials.filter((trial) => MILESTONES.some(([metric]) => trial[metric] === limitMs)).length;
+  const abandonedNote = `The cluster did not recover in ${formatTrials(abandonedCount)}. The table counts each wait that never ended as ${formatCount(limitMs)} ms.`;
   return {
     header: [["Time after the leader's crash (ms)", "Mean", "p50", "p90", "p99", "p99.9", "Max"]],
     rows,
     notes: [`${alive} of ${replicas} replicas were up after the crash. The election timeout was ${min} to ${max} ms.`],
     conclusion: `The new leader was elected after a split vote in ${formatTrials(splits)}.`,
-    findings: abandoned === 0 ? [] : [abandonedNote],
+    findings: abandonedCount === 0 ? [] : [abandonedNote],
   };
 }
 
@@ -268,11 +268,11 @@ export const electionDowntime: Experiment = {
       writesPerSecond: parseIntegerFlag(flags, "writes-per-second", 0, 1_000) ?? 0,
     };
     const [min, max] = electionTimeout.map(toMillis);
-    const one = {
+    const experimentCase = {
       label: `${min}-${max} ms`,
       trial: (seed: number) => runDowntimeTrial(setting, seed),
       summarise: summariseDowntime,
     };
-    return { cases: [one], tabulateForTerminal: ([trials = []]) => tabulateDowntime(setting, trials) };
+    return { cases: [experimentCase], tabulateForTerminal: ([trials = []]) => tabulateDowntime(setting, trials) };
   },
 };

@@ -33,8 +33,8 @@ export interface ResultTable {
   readonly findings: readonly string[];
 }
 
-export interface ExperimentReporter<One extends ReportedCase = ReportedCase> {
-  readonly cases: readonly One[];
+export interface ExperimentReporter<Case extends ReportedCase = ReportedCase> {
+  readonly cases: readonly Case[];
   /** Fields that CSV puts last, so that they never displace a field that only some cases have. */
   readonly trailingFields?: readonly string[];
   /** Returns a paragraph that compares the trials of all cases. */
@@ -86,7 +86,7 @@ export function collectMetric(trials: readonly Trial[], name: string): readonly 
 
 /** The largest of `values`, but at least 0. */
 export function maxOrZero(values: readonly number[]): number {
-  return values.reduce((most, value) => Math.max(most, value), 0);
+  return values.reduce((largest, value) => Math.max(largest, value), 0);
 }
 
 /** The mean of `values`; 0 if the list is empty. */

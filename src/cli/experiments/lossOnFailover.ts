@@ -62,12 +62,12 @@ function runLossTrial(setting: LossSetting, seed: number): Trial {
 
 /** The mean number of lost writes in many failovers, the largest number, and the share of failovers with a loss. */
 export function summariseLosses(trials: readonly Trial[]) {
-  const lost = collectMetric(trials, "lost");
+  const lostCounts = collectMetric(trials, "lost");
   return {
     trials: trials.length,
-    lost: meanOrZero(lost),
-    mostLost: maxOrZero(lost),
-    failoversWithLoss: meanOrZero(lost.map((count) => (count > 0 ? 1 : 0))),
+    lost: meanOrZero(lostCounts),
+    mostLost: maxOrZero(lostCounts),
+    failoversWithLoss: meanOrZero(lostCounts.map((count) => (count > 0 ? 1 : 0))),
     acknowledged: meanOrZero(collectMetric(trials, "acknowledged")),
     unknown: meanOrZero(collectMetric(trials, "unknown")),
   };
@@ -91,13 +91,13 @@ export const lossOnFailover: Experiment = {
   trials: 100,
   open: (flags) => {
     const writesPerSecond = parseIntegerFlag(flags, "writes-per-second", 1, 1_000) ?? 100;
-    const settings = MODES.flatMap((how) =>
-      LATENCIES.map((oneWayMillis) => ({ ...how, oneWayMillis, writesPerSecond })),
+    const settings = MODES.flatMap((replication) =>
+      LATENCIES.map((oneWayMillis) => ({ ...replication, oneWayMillis, writesPerSecond })),
     );
     const cases = settings.map((setting) => {
-      const how = setting.mode === "quorum" ? `quorum, W = ${setting.writeQuorum}` : setting.mode;
+      const modeLabel = setting.mode === "quorum" ? `quorum, W = ${setting.writeQuorum}` : setting.mode;
       return {
-        label: `${how}, ${setting.oneWayMillis} ms one way`,
+        label: `${modeLabel}, ${setting.oneWayMillis} ms one way`,
         trial: (seed: number) => runLossTrial(setting, seed),
         summarise: summariseLosses,
       };

@@ -19,18 +19,18 @@ const FORBIDDEN_OPTIONS: ReadonlyMap<string, string> = new Map([
   ["version", "it identifies the file format"],
 ]);
 
-/** Parses `text` as JSON, falling back to `otherwise`. */
-function jsonOr<Value>(text: string, otherwise: () => Value): Value {
+/** Parses `text` as JSON, falling back to `fallback`. */
+function jsonOr<Value>(text: string, fallback: () => Value): Value {
   try {
     return JSON.parse(text);
   } catch {
-    return otherwise();
+    return fallback();
   }
 }
 
 /** The values in a flag: `1,2,3`, `any,quorum`, or JSON: `["150ms","300ms"],["1s","2s"]`. A map in braces is one value. */
 function parseValues(text: string): readonly unknown[] {
-  return jsonOr(`[${text}]`, () => text.split(/,(?![^{]*})/).map((one) => jsonOr<unknown>(one, () => one)));
+  return jsonOr(`[${text}]`, () => text.split(/,(?![^{]*})/).map((item) => jsonOr<unknown>(item, () => item)));
 }
 
 function getSchemaProperties(schema: unknown): ReadonlyMap<string, unknown> | undefined {
@@ -43,11 +43,13 @@ function adviseOnBareName(name: string, sections: ReadonlyMap<string, unknown>):
   if (findSynonym(name, ["replicas"]))
     return '. Set "cluster.replicas" to the number of machines with a copy of the data. With a preset, "nodes" sets the number of servers.';
   const listPaths = (path: string, schema: unknown): readonly string[] =>
-    [...(getSchemaProperties(schema) ?? [])].flatMap(([key, inner]) => [
+    [...(getSchemaProperties(schema) ?? [])].flatMap(([key, child]) => [
       `${path}.${key}`,
-      ...listPaths(`${path}.${key}`, inner),
+      ...listPaths(`${path}.${key}`, child),
     ]);
-  const path = [...sections].flatMap(([key, inner]) => listPaths(key, inner)).find((one) => one.endsWith(`.${name}`));
+  const path = [...sections]
+    .flatMap(([key, child]) => listPaths(key, child))
+    .find((candidate) => candidate.endsWith(`.${name}`));
   return (
     formatSuggestion(path) ||
     suggestWord(name, [...PRESETS.flatMap(listSettingNames), ...sections.keys()]) ||
@@ -58,25 +60,25 @@ function adviseOnBareName(name: string, sections: ReadonlyMap<string, unknown>):
 /** Throws for an unknown option, listing the valid ones. */
 function checkKey(key: string): void {
   let schema: unknown = JSON.parse(formatJsonSchema());
-  const passed: string[] = [];
+  const visitedKeys: string[] = [];
   for (const name of key.split(".")) {
-    const known = getSchemaProperties(schema);
+    const properties = getSchemaProperties(schema);
     // If a value can have several shapes, the later check of the whole file gives a better message.
-    if (known === undefined) return;
-    if (!known.has(name)) {
+    if (properties === undefined) return;
+    if (!properties.has(name)) {
       if (name === key)
-        throw new InputError(`--set ${key}: unknown option or database setting${adviseOnBareName(key, known)}`);
-      const where = passed.length === 0 ? "a scenario" : passed.join(".");
-      const near = suggestWord(name, [...known.keys()]);
-      if (passed.length === 0 && near === "")
+        throw new InputError(`--set ${key}: unknown option or database setting${adviseOnBareName(key, properties)}`);
+      const parentName = visitedKeys.length === 0 ? "a scenario" : visitedKeys.join(".");
+      const suggestion = suggestWord(name, [...properties.keys()]);
+      if (visitedKeys.length === 0 && suggestion === "")
         throw new InputError(
           `--set ${key}: unknown option or database setting. Most Helm values are not simulated. Set "nodes" to the number of pods; "drill --help" lists the other settings.`,
         );
-      const listed = [...known.keys()].filter((option) => currentSpelling(option) === option);
-      throw new InputError(`--set ${key}: unknown option; ${where} has ${listed.join(", ")}${near}`);
+      const optionNames = [...properties.keys()].filter((option) => currentSpelling(option) === option);
+      throw new InputError(`--set ${key}: unknown option; ${parentName} has ${optionNames.join(", ")}${suggestion}`);
     }
-    schema = known.get(name);
-    passed.push(name);
+    schema = properties.get(name);
+    visitedKeys.push(name);
   }
 }
 
@@ -84,8 +86,8 @@ function readSetting(text: string): readonly SweptSetting[] {
   const [, path = "", values = ""] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
   // Error messages write a position as in actions[0].every, so that form is accepted too.
   const key = path.replace(/\[(\d+)\]/g, ".$1");
-  const why = FORBIDDEN_OPTIONS.get(key);
-  if (why !== undefined) throw new InputError(`--set ${key}: cannot be set here: ${why}`);
+  const reason = FORBIDDEN_OPTIONS.get(key);
+  if (reason !== undefined) throw new InputError(`--set ${key}: cannot be set here: ${reason}`);
   if (!/^[\w-]+(\.[\w-]+)*$/.test(key) || values === "") {
     throw invalidFlagError("set", "must be a scenario option and its values, as in cluster.writeQuorum=1,2,3", text);
   }
@@ -97,34 +99,36 @@ function readSetting(text: string): readonly SweptSetting[] {
 export function identifyOption(key: string): string {
   return otherSpellingAt(key.split(".")) === undefined
     ? (findSettingName(key) ?? key)
-    : key.replace(/\w+$/, (last) => currentSpelling(last));
+    : key.replace(/\w+$/, (lastSegment) => currentSpelling(lastSegment));
 }
 
 /** Throws if two flags set the same option, in either spelling. */
 function checkRepeatedKeys(keys: readonly string[]): void {
-  const seen = new Map<string, string>();
+  const keyByOption = new Map<string, string>();
   for (const key of keys) {
     const option = identifyOption(key);
-    const earlier = seen.get(option);
-    if (earlier !== undefined) {
-      const problem = earlier === key ? "is given twice" : `is the same option as ${earlier}`;
+    const earlierKey = keyByOption.get(option);
+    if (earlierKey !== undefined) {
+      const problem = earlierKey === key ? "is given twice" : `is the same option as ${earlierKey}`;
       throw new InputError(`--set ${key}: ${problem}. List all values in one flag, as in ${option}=1,2`);
     }
-    seen.set(option, key);
+    keyByOption.set(option, key);
   }
 }
 
 /** Merges hash-sharded combinations that differ only in `nprobe`, since their searches query every shard anyway. */
-function dropRedundantProbes(all: readonly (readonly SweptSetting[])[]): readonly (readonly SweptSetting[])[] {
-  if (all.every(isByHash)) return all;
-  const known = new Set<string>();
-  return all.flatMap((settings) => {
+function dropRedundantProbes(combinations: readonly (readonly SweptSetting[])[]): readonly (readonly SweptSetting[])[] {
+  if (combinations.every(isByHash)) return combinations;
+  const seenCombinations = new Set<string>();
+  return combinations.flatMap((settings) => {
     if (!isByHash(settings)) return [settings];
-    const own = settings.map((one) => (one.key === "shards.nprobe" ? { key: one.key, value: undefined } : one));
-    const text = JSON.stringify(own);
-    if (known.has(text)) return [];
-    known.add(text);
-    return [own];
+    const withoutProbes = settings.map((setting) =>
+      setting.key === "shards.nprobe" ? { key: setting.key, value: undefined } : setting,
+    );
+    const text = JSON.stringify(withoutProbes);
+    if (seenCombinations.has(text)) return [];
+    seenCombinations.add(text);
+    return [withoutProbes];
   });
 }
 
@@ -133,13 +137,13 @@ function dropRedundantProbes(all: readonly (readonly SweptSetting[])[]): readonl
  * `limit`.
  */
 export function expandCombinations(sets: readonly string[], limit: number): readonly (readonly SweptSetting[])[] {
-  const read = sets.map(readSetting);
-  checkRepeatedKeys(read.flatMap(([first]) => first?.key ?? []));
-  const count = read.reduce((product, { length }) => product * length, 1);
+  const valueLists = sets.map(readSetting);
+  checkRepeatedKeys(valueLists.flatMap(([firstSetting]) => firstSetting?.key ?? []));
+  const count = valueLists.reduce((product, { length }) => product * length, 1);
   if (count > limit)
     throw new InputError(`--set: makes ${count} combinations, but the limit is ${limit}. Try fewer values.`);
-  const combinations = read.reduce<readonly (readonly SweptSetting[])[]>(
-    (all, values) => all.flatMap((before) => values.map((setting) => [...before, setting])),
+  const combinations = valueLists.reduce<readonly (readonly SweptSetting[])[]>(
+    (partial, values) => partial.flatMap((combination) => values.map((setting) => [...combination, setting])),
     [[]],
   );
   return dropRedundantProbes(combinations);

@@ -16,7 +16,7 @@ export const experiments: readonly Experiment[] = [
 ];
 
 export function getExperiment(name: string): Experiment {
-  const found = experiments.find((experiment) => experiment.name === name);
-  if (found === undefined) throw new InputError(`${JSON.stringify(name)}: unknown experiment`);
-  return found;
+  const match = experiments.find((experiment) => experiment.name === name);
+  if (match === undefined) throw new InputError(`${JSON.stringify(name)}: unknown experiment`);
+  return match;
 }

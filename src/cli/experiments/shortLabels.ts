@@ -29,17 +29,17 @@ export function shortenOptions(combinations: readonly (readonly SweptSetting[])[
   const keys = combinations[0]?.map(({ key }) => key) ?? [];
   return keys.flatMap((key, position): ShortOption[] => {
     const settings = combinations.flatMap((combination) => combination[position] ?? []);
-    const full = settings.map(({ value }) => formatSweptValue(value));
-    const distinct = [...new Set(full)];
+    const fullLabels = settings.map(({ value }) => formatSweptValue(value));
+    const distinct = [...new Set(fullLabels)];
     if (distinct.length < 2) return [];
-    const name = keys.some((other) => other !== key && lastSegment(other) === lastSegment(key))
+    const name = keys.some((otherKey) => otherKey !== key && lastSegment(otherKey) === lastSegment(key))
       ? key
       : lastSegment(key);
     const values = settings.map(shortenValue);
     const isClear =
       new Set(values).size === distinct.length && values.every(({ length }) => length <= MAX_VALUE_CHARACTERS);
     if (isClear) return [{ key, name, values, notes: [] }];
-    const notes = distinct.map((text, at) => `${name} #${at + 1}: ${text}`);
-    return [{ key, name, values: full.map((text) => `#${distinct.indexOf(text) + 1}`), notes }];
+    const notes = distinct.map((text, index) => `${name} #${index + 1}: ${text}`);
+    return [{ key, name, values: fullLabels.map((text) => `#${distinct.indexOf(text) + 1}`), notes }];
   });
 }

@@ -34,13 +34,13 @@ interface StalenessSetting extends Quorums {
 
 const REPLICAS = 3;
 
-/** A mixture: a `share` of latencies has a Pareto tail from `scale` ms, others are exponential, mean 1/`rate` ms. */
-function paretoMixture(share: number, scale: number, shape: number, rate: number): LatencyModel {
+/** A mixture: a `paretoWeight` of latencies has a Pareto tail from `scale` ms, others are exponential, mean 1/`rate` ms. */
+function paretoMixture(paretoWeight: number, scale: number, shape: number, rate: number): LatencyModel {
   return {
     kind: "mixture",
     parts: [
-      { weight: share, model: { kind: "pareto", scale: millis(scale), shape } },
-      { weight: 1 - share, model: { kind: "exponential", mean: millis(1 / rate) } },
+      { weight: paretoWeight, model: { kind: "pareto", scale: millis(scale), shape } },
+      { weight: 1 - paretoWeight, model: { kind: "exponential", mean: millis(1 / rate) } },
     ],
   };
 }
@@ -67,13 +67,13 @@ interface Arrival {
 export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: StalenessSetting, seed: number): Trial {
   const rng = rngStream(seed, Stream.link);
   const queue = new Heap<Arrival>((a, b) => a.at < b.at || (a.at === b.at && a.sent < b.sent));
-  let sent = 0;
+  let sentCount = 0;
   const { elsewhere = ZERO } = latencies;
-  const home = () => (elsewhere === ZERO ? 0 : nextBelow(rng, REPLICAS));
-  const homes = { write: home(), read: home() };
+  const pickHomeReplica = () => (elsewhere === ZERO ? 0 : nextBelow(rng, REPLICAS));
+  const homes = { write: pickHomeReplica(), read: pickHomeReplica() };
   const send = (at: Micros, latency: LatencyModel, isAway: boolean, act: Arrival["act"]) => {
-    sent += 1;
-    queue.push({ at: micros(at + drawLatency(rng, latency) + (isAway ? elsewhere : 0)), sent, act });
+    sentCount += 1;
+    queue.push({ at: micros(at + drawLatency(rng, latency) + (isAway ? elsewhere : 0)), sent: sentCount, act });
   };
   /**
    * Asks every replica. `onAsked` is called when the message reaches a replica, and `onAnswered` once `quorum` answers
@@ -86,14 +86,14 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
     onAsked: (replica: number, at: Micros) => void,
     onAnswered: (replicas: readonly number[], at: Micros) => void,
   ) => {
-    const answered: number[] = [];
+    const respondedReplicas: number[] = [];
     for (let replica = 0; replica < REPLICAS; replica += 1) {
       const isAway = replica !== homes[kind];
-      send(at, kind === "write" ? latencies.write : latencies.others, isAway, (asked) => {
-        onAsked(replica, asked);
-        send(asked, latencies.others, isAway, (heard) => {
-          answered.push(replica);
-          if (answered.length === quorum) onAnswered([...answered], heard);
+      send(at, kind === "write" ? latencies.write : latencies.others, isAway, (arrivedAt) => {
+        onAsked(replica, arrivedAt);
+        send(arrivedAt, latencies.others, isAway, (repliedAt) => {
+          respondedReplicas.push(replica);
+          if (respondedReplicas.length === quorum) onAnswered([...respondedReplicas], repliedAt);
         });
       });
     }
@@ -102,11 +102,11 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
   const writtenAt = new Map<number, Micros>();
   const askedAt = new Map<number, Micros>();
   /** The replicas that had the write when the read reached them. */
-  const fresh = new Set<number>();
+  const freshReplicas = new Set<number>();
   const onWrite = (replica: number, at: Micros) => writtenAt.set(replica, at);
   const onRead = (replica: number, at: Micros) => {
     askedAt.set(replica, at);
-    if (writtenAt.has(replica)) fresh.add(replica);
+    if (writtenAt.has(replica)) freshReplicas.add(replica);
   };
   const took = { write: ZERO, read: ZERO };
   let readFrom: readonly number[] = [];
@@ -117,7 +117,7 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
       readFrom = replicas;
     });
   });
-  for (let next = queue.pop(); next !== undefined; next = queue.pop()) next.act(next.at);
+  for (let arrival = queue.pop(); arrival !== undefined; arrival = queue.pop()) arrival.act(arrival.at);
 
   // The time by which the read came too early to see the write, at each replica whose answer it used. The read would
   // have been fresh if it had begun later by the shortest of these times.
@@ -125,7 +125,7 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
   return {
     write: toMillis(took.write),
     read: toMillis(took.read),
-    fresh: readFrom.some((replica) => fresh.has(replica)) ? 1 : 0,
+    fresh: readFrom.some((replica) => freshReplicas.has(replica)) ? 1 : 0,
     freshAfter: toMillis(later(ZERO, micros(Math.min(...missedBy)))),
   };
 }
@@ -169,8 +169,8 @@ export const staleness: Experiment = {
   trials: 20_000,
   open: (flags) => {
     const only = parseChoiceFlag(flags, "latencies", ["all", ...NAMES]) ?? "all";
-    const chosen = Object.entries(PBS_LATENCIES).filter(([name]) => only === "all" || only === name);
-    const cases = chosen.flatMap(([name, latencies]) =>
+    const selectedLatencies = Object.entries(PBS_LATENCIES).filter(([name]) => only === "all" || only === name);
+    const cases = selectedLatencies.flatMap(([name, latencies]) =>
       QUORUMS.map((quorums) => ({
         label: `${name}, R = ${quorums.readQuorum}, W = ${quorums.writeQuorum}`,
         trial: (seed: number) => runStalenessTrial({ latencies, ...quorums }, seed),

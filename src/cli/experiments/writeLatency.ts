@@ -104,8 +104,8 @@ const LATENCY_SETTINGS: readonly LatencySetting[] = [
 ];
 
 function labelOf({ followers, mode, writeQuorum }: LatencySetting): string {
-  const how = mode === "quorum" ? `quorum, W = ${writeQuorum}` : mode;
-  return `${followers.join(" and ")}, ${how}`;
+  const modeLabel = mode === "quorum" ? `quorum, W = ${writeQuorum}` : mode;
+  return `${followers.join(" and ")}, ${modeLabel}`;
 }
 
 export const writeLatency: Experiment = {

@@ -25,10 +25,10 @@ const MAX_DEPTH = 100;
 const MAX_VALUES_PER_OPERATION = 2_000_000;
 
 const LIST_BEGINS = /[\s,]*[[(]/y;
-const WHOLE_NUMBER = /^[+-]?\d+N?$/;
+const INTEGER_PATTERN = /^[+-]?\d+N?$/;
 const FLOATING_POINT = /^[+-]?\d+(\.\d+)?([eE][+-]?\d+)?$/;
 
-const CLOSING: ReadonlyMap<string, string> = new Map([
+const CLOSING_BRACKETS: ReadonlyMap<string, string> = new Map([
   ["(", ")"],
   ["[", "]"],
   ["{", "}"],
@@ -41,7 +41,7 @@ function isTag(token: string): boolean {
 
 /** Returns an atom's canonical text, since numbers can be written in several ways. */
 function atomText(token: string): string {
-  if (WHOLE_NUMBER.test(token)) {
+  if (INTEGER_PATTERN.test(token)) {
     const digits = token.replace(/^\+|N$/g, "").replace(/^(-?)0+(?=\d)/, "$1");
     return digits === "-0" ? "0" : digits;
   }
@@ -109,16 +109,17 @@ class Reader {
 
   /** All values, one after the other. If a single list contains them all, its items are returned. */
   *values(): Generator<Edn, void> {
-    let closing: string | undefined;
+    let closingBracket: string | undefined;
     for (;;) {
-      const token = this.#next();
+      const token = this.#nextToken();
       if (token === undefined) {
-        if (closing === undefined) return;
-        throw this.#fail(`unexpected end of file: missing ${closing}`);
+        if (closingBracket === undefined) return;
+        throw this.#fail(`unexpected end of file: missing ${closingBracket}`);
       }
-      if (token === closing) closing = undefined;
-      else if (closing === undefined && (token === "[" || token === "(")) closing = CLOSING.get(token);
-      else if (closing !== undefined || !isTag(token) || !this.#isBefore(LIST_BEGINS)) {
+      if (token === closingBracket) closingBracket = undefined;
+      else if (closingBracket === undefined && (token === "[" || token === "("))
+        closingBracket = CLOSING_BRACKETS.get(token);
+      else if (closingBracket !== undefined || !isTag(token) || !this.#isBefore(LIST_BEGINS)) {
         this.#count = 0;
         const value = this.#valueOf(token, 0);
         if (value !== undefined) yield value;
@@ -130,7 +131,7 @@ class Reader {
   first(limit: number): readonly Edn[] {
     const values: Edn[] = [];
     while (values.length < limit) {
-      const token = this.#next();
+      const token = this.#nextToken();
       if (token === undefined) break;
       const value = this.#valueOf(token, 0);
       if (value !== undefined) values.push(value);
@@ -144,10 +145,10 @@ class Reader {
 
   #match(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.#position;
-    const found = pattern.exec(this.#text)?.[0];
-    if (found === undefined) return undefined;
-    this.#position += found.length;
-    return found;
+    const match = pattern.exec(this.#text)?.[0];
+    if (match === undefined) return undefined;
+    this.#position += match.length;
+    return match;
   }
 
   #isBefore(pattern: RegExp): boolean {
@@ -158,24 +159,26 @@ class Reader {
   /** Reads the string at the current position. Returns undefined if it is unterminated. */
   #matchText(): string | undefined {
     const start = this.#position;
-    for (let at = start + 1; at < this.#text.length; at += 1) {
-      const letter = this.#text[at];
-      if (letter === "\\") at += 1;
-      if (letter !== '"') continue;
-      this.#position = at + 1;
-      return this.#text.slice(start, at + 1);
+    for (let index = start + 1; index < this.#text.length; index += 1) {
+      const character = this.#text[index];
+      if (character === "\\") index += 1;
+      if (character !== '"') continue;
+      this.#position = index + 1;
+      return this.#text.slice(start, index + 1);
     }
     return undefined;
   }
 
-  #countLines(passed: string): void {
-    for (let at = passed.indexOf("\n"); at >= 0; at = passed.indexOf("\n", at + 1)) this.#line += 1;
+  #countLines(skippedText: string): void {
+    for (let index = skippedText.indexOf("\n"); index >= 0; index = skippedText.indexOf("\n", index + 1))
+      this.#line += 1;
   }
 
   /** The next token; undefined at the end of the text. */
-  #next(): string | undefined {
+  #nextToken(): string | undefined {
     const { name, space, token: pattern } = this.#notation;
-    for (let passed = this.#match(space); passed !== undefined; passed = this.#match(space)) this.#countLines(passed);
+    for (let skippedText = this.#match(space); skippedText !== undefined; skippedText = this.#match(space))
+      this.#countLines(skippedText);
     if (this.#position === this.#text.length) return undefined;
     const isText = this.#text[this.#position] === '"';
     const token = isText ? this.#matchText() : this.#match(pattern);
@@ -183,13 +186,13 @@ class Reader {
     throw this.#fail(isText ? "unterminated string" : `unexpected character ${this.#text[this.#position]} in ${name}`);
   }
 
-  #readUntil(closing: string, depth: number): readonly Edn[] {
+  #readUntil(closingBracket: string, depth: number): readonly Edn[] {
     if (depth > MAX_DEPTH) throw this.#fail(`values are nested more than ${MAX_DEPTH} levels deep`);
     const items: Edn[] = [];
     for (;;) {
-      const token = this.#next();
-      if (token === closing) return items;
-      if (token === undefined) throw this.#fail(`unexpected end of file: missing ${closing}`);
+      const token = this.#nextToken();
+      if (token === closingBracket) return items;
+      if (token === undefined) throw this.#fail(`unexpected end of file: missing ${closingBracket}`);
       const value = this.#valueOf(token, depth);
       if (value !== undefined) items.push(value);
     }
@@ -201,9 +204,9 @@ class Reader {
     this.#count += 1;
     if (this.#count > MAX_VALUES_PER_OPERATION)
       throw this.#fail(`one operation contains more than ${MAX_VALUES_PER_OPERATION} values`);
-    const closing = CLOSING.get(token);
-    if (closing !== undefined) {
-      const items = this.#readUntil(closing, depth + 1);
+    const closingBracket = CLOSING_BRACKETS.get(token);
+    if (closingBracket !== undefined) {
+      const items = this.#readUntil(closingBracket, depth + 1);
       if (token === "{") return { kind: "map", entries: this.#entriesOf(items), line };
       if (token === "#{") return { kind: "atom", text: this.#setText(items), line };
       return { kind: "list", items, line };
@@ -221,14 +224,14 @@ class Reader {
     return { kind: "atom", text, line };
   }
 
-  /** The value that follows the prefix `before`, such as a tag. */
-  #readAfter(before: string, depth: number): Edn {
+  /** The value that follows the prefix `prefix`, such as a tag. */
+  #readAfter(prefix: string, depth: number): Edn {
     if (depth > MAX_DEPTH) throw this.#fail(`values are nested more than ${MAX_DEPTH} levels deep`);
-    for (let token = this.#next(); token !== undefined; token = this.#next()) {
+    for (let token = this.#nextToken(); token !== undefined; token = this.#nextToken()) {
       const value = this.#valueOf(token, depth);
       if (value !== undefined) return value;
     }
-    throw this.#fail(`unexpected end of file after ${abbreviateText(before)}`);
+    throw this.#fail(`unexpected end of file after ${abbreviateText(prefix)}`);
   }
 
   #setText(items: readonly Edn[]): string {
@@ -244,9 +247,9 @@ class Reader {
   #entriesOf(items: readonly Edn[]): ReadonlyMap<string, Edn> {
     if (items.length % 2 !== 0) throw this.#fail("a map has a key without a value");
     const entries = new Map<string, Edn>();
-    for (let at = 0; at + 1 < items.length; at += 2) {
-      const key = items[at];
-      const value = items[at + 1];
+    for (let index = 0; index + 1 < items.length; index += 2) {
+      const key = items[index];
+      const value = items[index + 1];
       if (key === undefined || value === undefined) continue;
       const text = formatEdn(key);
       if (entries.has(text)) throw new HistoryParseError(key.line, `duplicate map key ${abbreviateText(text)}`);
@@ -259,7 +262,7 @@ class Reader {
 function contentText(value: Content): string {
   if (value.kind === "atom") return value.text;
   if (value.kind === "list") return `[${value.items.map(formatEdn).join(" ")}]`;
-  const entries = [...value.entries].map(([key, inner]) => `${key} ${formatEdn(inner)}`);
+  const entries = [...value.entries].map(([key, innerValue]) => `${key} ${formatEdn(innerValue)}`);
   return `{${entries.sort().join(", ")}}`;
 }
 

@@ -20,15 +20,15 @@ function describeOperation({ kind, id, value, expected }: HistoryOperation): str
 
 /** A hint for a read that would be right if the register had begun with another value; empty for other operations. */
 function suggestInitialValue({ kind, id, value, expected }: HistoryOperation, { isFromBefore }: HistoryFile): string {
-  const found = kind === "get" ? value : expected;
-  if (found === undefined || !isFromBefore(id, found)) return "";
-  return ` No operation wrote ${formatValue(found)}. If it is the initial value, pass it with --initial.`;
+  const observedValue = kind === "get" ? value : expected;
+  if (observedValue === undefined || !isFromBefore(id, observedValue)) return "";
+  return ` No operation wrote ${formatValue(observedValue)}. If it is the initial value, pass it with --initial.`;
 }
 
-function describePossibleValues(held: readonly RegisterValue[]): string {
-  if (held.length === 0) return "";
-  const more = held.length > MAX_LISTED_VALUES ? [`${held.length - MAX_LISTED_VALUES} other values`] : [];
-  return ` At that point the register could hold ${[...held.slice(0, MAX_LISTED_VALUES).map(formatValue), ...more].join(" or ")}.`;
+function describePossibleValues(values: readonly RegisterValue[]): string {
+  if (values.length === 0) return "";
+  const overflowNote = values.length > MAX_LISTED_VALUES ? [`${values.length - MAX_LISTED_VALUES} other values`] : [];
+  return ` At that point the register could hold ${[...values.slice(0, MAX_LISTED_VALUES).map(formatValue), ...overflowNote].join(" or ")}.`;
 }
 
 /** Returns a message if no operation succeeded, which would make the check pass trivially. */
@@ -44,10 +44,10 @@ export function formatHistoryVerdict(verdict: HistoryVerdict, history: HistoryFi
     return `Linearizable: a valid ordering exists for ${operations.length === 1 ? "the only operation" : `all ${operations.length} operations`}.`;
   }
   if (verdict.linearizable === undefined) {
-    const why = timeIsUp
+    const reason = timeIsUp
       ? "the time limit was reached. Raise it with --seconds"
       : "too many operations overlap. Try a history with fewer operations per register";
-    return `Unknown: the check of ${abbreviateText(verdict.key)} did not finish because ${why}.`;
+    return `Unknown: the check of ${abbreviateText(verdict.key)} did not finish because ${reason}.`;
   }
   const { answer, held } = verdict;
   const did = `process ${abbreviateText(answer.process)} ${describeOperation(answer)}, and no ordering of the operations allows that result.`;

@@ -51,20 +51,20 @@ function createJepsenFormat(notation: Notation, mapsIn: typeof readEdn): History
   return {
     usual: [notation.nothing],
     heldOf: (initial) => {
-      const [value, surplus] = parseLeadingValues(initial, notation, 2) ?? [];
-      return value === undefined || surplus !== undefined ? undefined : formatEdn(value);
+      const [value, extraValue] = parseLeadingValues(initial, notation, 2) ?? [];
+      return value === undefined || extraValue !== undefined ? undefined : formatEdn(value);
     },
     read: (text, beginnings) => readJepsen(mapsIn(text, notation), notation, beginnings),
   };
 }
 
 function detectFormat(text: string): HistoryFormat | undefined {
-  const beginning = text.slice(0, 10_000).replace(/^[ \t]*(;|\/\/).*/gm, "");
-  if (/^[\s[]*\{\s*"/.test(beginning))
+  const head = text.slice(0, 10_000).replace(/^[ \t]*(;|\/\/).*/gm, "");
+  if (/^[\s[]*\{\s*"/.test(head))
     return isNativeHistory(text) ? NATIVE_FORMAT : createJepsenFormat(JSON_NOTATION, readEdn);
   // A log may begin with a bracket too, but not with a map or a tag.
-  if (!/^[\s[(]*(\{|#\S)/.test(beginning) && hasOperationLines(text)) return createJepsenFormat(EDN, readJepsenLog);
-  return /^\s*\w/.test(beginning) ? undefined : createJepsenFormat(EDN, readEdn);
+  if (!/^[\s[(]*(\{|#\S)/.test(head) && hasOperationLines(text)) return createJepsenFormat(EDN, readJepsenLog);
+  return /^\s*\w/.test(head) ? undefined : createJepsenFormat(EDN, readEdn);
 }
 
 function parseHistory(text: string, initial: string | undefined): ParsedHistory | string {
@@ -72,11 +72,12 @@ function parseHistory(text: string, initial: string | undefined): ParsedHistory 
   if (format === undefined) {
     return `unrecognised history format. Expected EDN, JSON or lines such as "0 :invoke :read nil"`;
   }
-  const given = initial === undefined || initial === UNKNOWN_INITIAL_VALUE ? undefined : format.heldOf(initial);
-  if (initial !== undefined && initial !== UNKNOWN_INITIAL_VALUE && given === undefined) {
+  const initialValue = initial === undefined || initial === UNKNOWN_INITIAL_VALUE ? undefined : format.heldOf(initial);
+  if (initial !== undefined && initial !== UNKNOWN_INITIAL_VALUE && initialValue === undefined) {
     return `--initial: must be a single value in the history's notation, or "${UNKNOWN_INITIAL_VALUE}", not ${abbreviateValue(initial)}`;
   }
-  const beginnings = initial === UNKNOWN_INITIAL_VALUE ? undefined : given === undefined ? format.usual : [given];
+  const beginnings =
+    initial === UNKNOWN_INITIAL_VALUE ? undefined : initialValue === undefined ? format.usual : [initialValue];
   try {
     return { lines: format.read(text, beginnings), beginnings };
   } catch (error) {
@@ -87,24 +88,25 @@ function parseHistory(text: string, initial: string | undefined): ParsedHistory 
 
 /** Returns a function that tells if some operation tried to write `value` to the register `id`. */
 function indexWrites(lines: ParsedHistoryLines): (id: string, value: RegisterValue) => boolean {
-  const begun = lines.filter(({ event: { type, f } }) => type === "invoke" && (f === "put" || f === "cas"));
+  const writeInvocations = lines.filter(({ event: { type, f } }) => type === "invoke" && (f === "put" || f === "cas"));
   // Only the needed fields are kept, since the lines themselves take more memory.
-  const all = begun.map(({ event: { id, value } }) => ({ id, value }));
-  let written: Map<string, Set<RegisterValue>> | undefined;
+  const allWrites = writeInvocations.map(({ event: { id, value } }) => ({ id, value }));
+  let writtenValues: Map<string, Set<RegisterValue>> | undefined;
   return (id, value) => {
-    if (written === undefined) {
-      written = new Map();
-      for (const write of all) written.set(write.id, (written.get(write.id) ?? new Set()).add(write.value));
+    if (writtenValues === undefined) {
+      writtenValues = new Map();
+      for (const write of allWrites)
+        writtenValues.set(write.id, (writtenValues.get(write.id) ?? new Set()).add(write.value));
     }
-    return written.get(id)?.has(value) ?? false;
+    return writtenValues.get(id)?.has(value) ?? false;
   };
 }
 
 /** `initial` overrides the registers' initial value, and may be {@link UNKNOWN_INITIAL_VALUE}. */
 export function readHistory(text: string, initial?: string): HistoryResult {
-  const read = parseHistory(text, initial);
-  if (typeof read === "string") return { ok: false, problem: read };
-  const { lines, beginnings } = read;
+  const parsed = parseHistory(text, initial);
+  if (typeof parsed === "string") return { ok: false, problem: parsed };
+  const { lines, beginnings } = parsed;
   if (lines.length === 0)
     return { ok: false, problem: "the history contains no register operations (read, write or compare-and-set)" };
   const operations = pairHistoryEvents(lines.map(({ event }) => event));
@@ -115,12 +117,12 @@ export function readHistory(text: string, initial?: string): HistoryResult {
   }
   const writes = indexWrites(lines);
   const mayBegin = (id: string, value: RegisterValue) => beginnings?.includes(value) ?? !writes(id, value);
-  const [only, other] = beginnings ?? [];
+  const [only, secondValue] = beginnings ?? [];
   return {
     ok: true,
     history: {
       operations,
-      beginning: other === undefined ? { initially: () => only, mayBegin } : { mayBegin },
+      beginning: secondValue === undefined ? { initially: () => only, mayBegin } : { mayBegin },
       lineOf: ({ event }) => lineAt(event),
       isFromBefore: (id, value) => initial === undefined && !mayBegin(id, value) && !writes(id, value),
     },

@@ -66,8 +66,8 @@ function parseOperation(element: Edn, { name: notation, nothing, spell }: Notati
   }
   const name = textOf("f") ?? nothing;
   const f = OPERATIONS.get(stripKeyword(name));
-  const given = textOf("type") ?? nothing;
-  const type = EVENT_TYPES.find((known) => known === stripKeyword(given));
+  const typeText = textOf("type") ?? nothing;
+  const type = EVENT_TYPES.find((candidate) => candidate === stripKeyword(typeText));
   // Other harnesses name their clients with strings. A nemesis, whatever its name, logs only non-register `info`
   // events.
   const isNemesis = stripKeyword(process) === "nemesis" || (f === undefined && type === "info");
@@ -75,15 +75,15 @@ function parseOperation(element: Edn, { name: notation, nothing, spell }: Notati
   if (type === undefined) {
     throw new HistoryParseError(
       line,
-      `${spell("type")} must be one of ${EVENT_TYPES.map(spell).join(", ")}, not ${abbreviateText(given)}`,
+      `${spell("type")} must be one of ${EVENT_TYPES.map(spell).join(", ")}, not ${abbreviateText(typeText)}`,
     );
   }
   if (f === undefined) {
-    const known = [...OPERATIONS.keys()].map(spell).join(", ");
-    const why = `${abbreviateText(name)} ${UNSUPPORTED_OPERATIONS.get(stripKeyword(name)) ?? "is not a register operation"}`;
+    const operationNames = [...OPERATIONS.keys()].map(spell).join(", ");
+    const reason = `${abbreviateText(name)} ${UNSUPPORTED_OPERATIONS.get(stripKeyword(name)) ?? "is not a register operation"}`;
     throw new HistoryParseError(
       line,
-      `${spell("f")} must be one of ${known}: only registers can be checked, and ${why}`,
+      `${spell("f")} must be one of ${operationNames}: only registers can be checked, and ${reason}`,
     );
   }
   const value = element.entries.get(spell("value"));
@@ -99,25 +99,27 @@ function parseOperation(element: Edn, { name: notation, nothing, spell }: Notati
 function isTransaction(value: Edn | undefined): boolean {
   if (value?.kind !== "list" || value.items.length === 0) return false;
   return value.items.every((step) => {
-    const first = step.kind === "list" ? step.items[0] : undefined;
-    return first?.kind === "atom" && TRANSACTION_STEPS.has(stripKeyword(first.text));
+    const firstItem = step.kind === "list" ? step.items[0] : undefined;
+    return firstItem?.kind === "atom" && TRANSACTION_STEPS.has(stripKeyword(firstItem.text));
   });
 }
 
 function asPair(value: Edn | undefined): readonly [Edn, Edn] | undefined {
   if (value?.kind !== "list") return undefined;
-  const [first, second, surplus] = value.items;
-  return first === undefined || second === undefined || surplus !== undefined ? undefined : [first, second];
+  const [firstItem, secondItem, extraValue] = value.items;
+  return firstItem === undefined || secondItem === undefined || extraValue !== undefined
+    ? undefined
+    : [firstItem, secondItem];
 }
 
 /** True if every operation names its register first. A read of a single register has the value `nil` instead. */
 function isKeyed(operations: readonly Operation[]): boolean {
-  const asked = operations.filter(({ type }) => type === "invoke");
-  const named = asked.filter(({ f, value }) => {
+  const invocations = operations.filter(({ type }) => type === "invoke");
+  const pairedInvocations = invocations.filter(({ f, value }) => {
     const pair = asPair(value);
     return pair !== undefined && (f !== "cas" || asPair(pair[1]) !== undefined);
   });
-  return asked.length > 0 && named.length === asked.length;
+  return invocations.length > 0 && pairedInvocations.length === invocations.length;
 }
 
 /** An operation whose register name has been separated from its value. */
@@ -128,23 +130,25 @@ function createRegisterResolver(
   operations: readonly Operation[],
   { spell }: Notation,
 ): (operation: Operation) => KeyedOperation {
-  const inPairs = isKeyed(operations);
+  const usesKeyPairs = isKeyed(operations);
   const keys = new Set(operations.flatMap(({ type, key }) => (type === "invoke" ? (key ?? []) : [])));
-  if (!inPairs && keys.size < 2)
+  if (!usesKeyPairs && keys.size < 2)
     return ({ process, type, f, value, line }) => ({ process, type, f, value, line, id: "the register" });
-  const asked = new Map<string, string>();
+  const keyByProcess = new Map<string, string>();
   return (operation) => {
     const { process, type, f, value, line } = operation;
-    const pair = inPairs ? asPair(value) : undefined;
-    const own = inPairs ? pair && formatEdn(pair[0]) : operation.key;
+    const pair = usesKeyPairs ? asPair(value) : undefined;
+    const registerKey = usesKeyPairs ? pair && formatEdn(pair[0]) : operation.key;
     // A completion may omit the register, and a failure may carry its reason instead of the pair.
-    const mayLack = inPairs ? type === "fail" || type === "info" : type !== "invoke";
-    const key = own ?? (mayLack ? asked.get(process) : undefined);
+    const mayLack = usesKeyPairs ? type === "fail" || type === "info" : type !== "invoke";
+    const key = registerKey ?? (mayLack ? keyByProcess.get(process) : undefined);
     if (key === undefined) {
-      const what = inPairs ? `${spell("value")} must be a [key value] pair` : `${spell("key")} must name a register`;
-      throw new HistoryParseError(line, `${what}, as in the other lines`);
+      const message = usesKeyPairs
+        ? `${spell("value")} must be a [key value] pair`
+        : `${spell("key")} must name a register`;
+      throw new HistoryParseError(line, `${message}, as in the other lines`);
     }
-    asked.set(process, key);
+    keyByProcess.set(process, key);
     return { process, type, f, value: pair === undefined ? value : pair[1], line, id: `register ${key}` };
   };
 }
@@ -157,8 +161,8 @@ function toHistoryEvent(
   const event = { process, type, f, id, time };
   if (f !== "cas") {
     // A read that ended without a value tells nothing, unlike a read that ended with `nil`.
-    const unknown = f === "get" && type === "ok" && value === undefined;
-    return { ...event, type: unknown ? "info" : type, value: value === undefined ? nothing : formatEdn(value) };
+    const isValueUnknown = f === "get" && type === "ok" && value === undefined;
+    return { ...event, type: isValueUnknown ? "info" : type, value: value === undefined ? nothing : formatEdn(value) };
   }
   const change = asPair(value);
   if (change !== undefined) return { ...event, expected: formatEdn(change[0]), value: formatEdn(change[1]) };
@@ -181,14 +185,14 @@ function rejectNonRegisterReads(
   initialValues: readonly RegisterValue[] | undefined,
 ): void {
   const answers = lines.filter(({ event: { f, type, value } }) => f === "get" && type === "ok" && value !== nothing);
-  const [first] = answers;
-  if (first === undefined || answers.some(({ event }) => !isCollection(event.value))) return;
+  const [firstAnswer] = answers;
+  if (firstAnswer === undefined || answers.some(({ event }) => !isCollection(event.value))) return;
   if (initialValues?.some(isCollection) || lines.some(({ event: { f, value } }) => f !== "get" && isCollection(value)))
     return;
-  const what = `every ${spell("read")} returns a collection, such as ${abbreviateText(first.event.value ?? nothing)}, but no operation writes one`;
+  const message = `every ${spell("read")} returns a collection, such as ${abbreviateText(firstAnswer.event.value ?? nothing)}, but no operation writes one`;
   throw new HistoryParseError(
-    first.line,
-    `${what}. This looks like another data type, and only registers can be checked`,
+    firstAnswer.line,
+    `${message}. This looks like another data type, and only registers can be checked`,
   );
 }
 
@@ -203,9 +207,9 @@ export function readJepsen(
     const operation = parseOperation(element, notation);
     if (operation !== undefined) operations.push(operation);
   }
-  const place = createRegisterResolver(operations, notation);
-  const lines = operations.map((operation, order) => ({
-    event: toHistoryEvent(place(operation), notation, order),
+  const resolveRegister = createRegisterResolver(operations, notation);
+  const lines = operations.map((operation, position) => ({
+    event: toHistoryEvent(resolveRegister(operation), notation, position),
     line: operation.line,
   }));
   rejectNonRegisterReads(lines, notation, initialValues);

@@ -29,17 +29,17 @@ function parseOperationLine(text: string, line: number): Edn {
       `expected an operation such as "0 :invoke :write 1", not "${abbreviateText(text.trim())}"`,
     );
   }
-  return { kind: "map", entries: new Map(values.map((value, at) => [KEYS[at] ?? "", value])), line };
+  return { kind: "map", entries: new Map(values.map((value, index) => [KEYS[index] ?? "", value])), line };
 }
 
 /** Yields the client operations. Throws a {@link HistoryParseError}. */
 export function* readJepsenLog(text: string): Generator<Edn, void> {
-  const before = LOG_PREFIX.test(text) ? LOG_PREFIX : TABLE_PREFIX;
+  const prefixPattern = LOG_PREFIX.test(text) ? LOG_PREFIX : TABLE_PREFIX;
   const rows: { readonly text: string; readonly line: number }[] = [];
   for (const { content, line } of iterateNonEmptyLines(text)) {
-    const found = before.exec(content);
-    if (found === null) continue;
-    if (rows.push({ text: content.slice(found.index + found[0].length), line }) > MAX_LINES) {
+    const match = prefixPattern.exec(content);
+    if (match === null) continue;
+    if (rows.push({ text: content.slice(match.index + match[0].length), line }) > MAX_LINES) {
       const advice = "Split it by register, or record a shorter history.";
       throw new HistoryParseError(
         line,

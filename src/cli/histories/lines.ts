@@ -25,10 +25,10 @@ const MAX_LINE_LENGTH = 20_000_000;
 export function* iterateNonEmptyLines(
   text: string,
 ): Generator<{ readonly content: string; readonly line: number }, void> {
-  const ending = text.includes("\n") ? "\n" : "\r";
+  const lineBreak = text.includes("\n") ? "\n" : "\r";
   for (let start = 0, line = 1; start < text.length; line += 1) {
-    const found = text.indexOf(ending, start);
-    const end = found < 0 ? text.length : found;
+    const lineEnd = text.indexOf(lineBreak, start);
+    const end = lineEnd < 0 ? text.length : lineEnd;
     if (end - start > MAX_LINE_LENGTH)
       throw new HistoryParseError(line, `the line is longer than ${MAX_LINE_LENGTH} characters`);
     const content = text.slice(start, end).trim();

@@ -13,8 +13,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** True for JSON whose first operation has none of Jepsen's names. */
 export function isNativeHistory(text: string): boolean {
-  const [, f = "search"] = /"f"\s*:\s*"([^"]*)"/.exec(text) ?? [];
-  return f === "search" || OPERATIONS.some((known) => known === f);
+  const [, operation = "search"] = /"f"\s*:\s*"([^"]*)"/.exec(text) ?? [];
+  return operation === "search" || OPERATIONS.some((candidate) => candidate === operation);
 }
 
 function toPlainValue(value: Edn): unknown {
@@ -24,7 +24,7 @@ function toPlainValue(value: Edn): unknown {
 
 function fieldsOf(value: Edn): Fields {
   if (value.kind !== "map") throw new HistoryParseError(value.line, "expected a JSON object");
-  return Object.fromEntries([...value.entries].map(([key, inner]) => [key.slice(1, -1), toPlainValue(inner)]));
+  return Object.fromEntries([...value.entries].map(([key, child]) => [key.slice(1, -1), toPlainValue(child)]));
 }
 
 function parseObject(text: string, line: number): Fields {
@@ -41,19 +41,19 @@ function parseObject(text: string, line: number): Fields {
 /** The start or end of an operation in a line; undefined for a search, since that is not about a single item. */
 function parseEvent(fields: Fields, line: number): HistoryEvent | undefined {
   const { process, type: givenType, f: givenF, id, value, time, restores = 0 } = fields;
-  const wrong = (key: string, wanted: string, given: unknown) =>
-    new HistoryParseError(line, `${key}: must be ${wanted}, not ${abbreviateValue(given)}`);
-  const type = EVENT_TYPES.find((known) => known === givenType);
-  if (type === undefined) throw wrong("type", EVENT_TYPES.join(", "), givenType);
+  const describeWrongField = (key: string, expected: string, actual: unknown) =>
+    new HistoryParseError(line, `${key}: must be ${expected}, not ${abbreviateValue(actual)}`);
+  const type = EVENT_TYPES.find((candidate) => candidate === givenType);
+  if (type === undefined) throw describeWrongField("type", EVENT_TYPES.join(", "), givenType);
   if (givenF === "search") return undefined;
-  const f = OPERATIONS.find((known) => known === givenF);
-  if (f === undefined) throw wrong("f", `${OPERATIONS.join(", ")} or search`, givenF);
-  if (typeof process !== "string") throw wrong("process", "a string", process);
-  if (typeof id !== "string") throw wrong("id", "a string", id);
-  if (typeof value !== "string" && value !== null) throw wrong("value", "a string or null", value);
+  const f = OPERATIONS.find((candidate) => candidate === givenF);
+  if (f === undefined) throw describeWrongField("f", `${OPERATIONS.join(", ")} or search`, givenF);
+  if (typeof process !== "string") throw describeWrongField("process", "a string", process);
+  if (typeof id !== "string") throw describeWrongField("id", "a string", id);
+  if (typeof value !== "string" && value !== null) throw describeWrongField("value", "a string or null", value);
   // JSON allows 1e999, which JavaScript reads as infinite.
-  if (typeof time !== "number" || !Number.isFinite(time)) throw wrong("time", "a number", time);
-  if (typeof restores !== "number") throw wrong("restores", "a number", restores);
+  if (typeof time !== "number" || !Number.isFinite(time)) throw describeWrongField("time", "a number", time);
+  if (typeof restores !== "number") throw describeWrongField("restores", "a number", restores);
   // A restore starts a new cluster, in which every item is a new register.
   return { process, type, f, id: restores === 0 ? id : `${id} (after restore ${restores})`, value, time };
 }
@@ -61,13 +61,13 @@ function parseEvent(fields: Fields, line: number): HistoryEvent | undefined {
 /** Parses the invocations and completions in a file. Throws a {@link HistoryParseError}. */
 export function readNativeHistory(text: string): ParsedHistoryLines {
   const lines: ParsedHistoryLines[number][] = [];
-  const take = (fields: Fields, line: number): void => {
+  const addEvent = (fields: Fields, line: number): void => {
     const event = parseEvent(fields, line);
     if (event !== undefined) lines.push({ event, line });
   };
   // JSON Lines takes the fast path. Library users may instead save an array or indented JSON.
   if (/^\s*\{[ \t]*"/.test(text))
-    for (const { content, line } of iterateNonEmptyLines(text)) take(parseObject(content, line), line);
-  else for (const value of readEdn(text, JSON_NOTATION)) take(fieldsOf(value), value.line);
+    for (const { content, line } of iterateNonEmptyLines(text)) addEvent(parseObject(content, line), line);
+  else for (const value of readEdn(text, JSON_NOTATION)) addEvent(fieldsOf(value), value.line);
   return lines;
 }

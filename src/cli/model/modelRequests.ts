@@ -21,8 +21,8 @@ function statFile(path: string): Stats | undefined {
 
 /** Returns false if the request is for something else. Looks at the disk each time, so a download needs no restart. */
 export function answerModelRequest({ method, url = "", headers }: IncomingMessage, response: ServerResponse): boolean {
-  const [asked] = url.split(/[?#]/, 1);
-  const name = SERVED_PATHS.find((path) => asked === `/${MODEL_URL_FOLDER}${path}`);
+  const [requestPath] = url.split(/[?#]/, 1);
+  const name = SERVED_PATHS.find((path) => requestPath === `/${MODEL_URL_FOLDER}${path}`);
   if (name === undefined || (method !== "GET" && method !== "HEAD")) return false;
   const path = join(findModelFolder(), name);
   const stats = statFile(path);

@@ -17,11 +17,11 @@ export const REQUEST_TERMS = {
 
 /** The names whose value is above zero; undefined if that is true of all. */
 function listAffected<Value>(
-  all: Readonly<Record<string, Value>>,
+  byName: Readonly<Record<string, Value>>,
   count: (value: Value) => number,
 ): readonly string[] | undefined {
-  const names = Object.entries(all).flatMap(([name, value]) => (count(value) > 0 ? name : []));
-  return names.length === Object.keys(all).length ? undefined : names;
+  const names = Object.entries(byName).flatMap(([name, value]) => (count(value) > 0 ? name : []));
+  return names.length === Object.keys(byName).length ? undefined : names;
 }
 
 function describeFailures({ clients, shards = {} }: Report, kind: RequestKind): string {
@@ -29,9 +29,9 @@ function describeFailures({ clients, shards = {} }: Report, kind: RequestKind): 
   const failed = `${formatCount(countUnsuccessful(clients[kind]))} of ${countOfNoun(clients[kind].requests, noun, kind)}`;
   const someClients = listAffected(clients.byClient, (client) => countUnsuccessful(client[kind]));
   const someShards = listAffected(shards, (shard) => countUnsuccessful(shard.clients[kind]));
-  const who = someClients === undefined ? "" : ` for ${listAtMost(someClients)}`;
-  const where = someShards === undefined ? "" : ` in ${listWithNoun("shard", someShards)}`;
-  return `${failed} did not succeed${who}${where}. The longest ${noun} outage was ${seconds(clients[outage])}.`;
+  const clientsText = someClients === undefined ? "" : ` for ${listAtMost(someClients)}`;
+  const shardsText = someShards === undefined ? "" : ` in ${listWithNoun("shard", someShards)}`;
+  return `${failed} did not succeed${clientsText}${shardsText}. The longest ${noun} outage was ${seconds(clients[outage])}.`;
 }
 
 function describeRequests(report: Report, kind: RequestKind): readonly string[] {
@@ -53,14 +53,14 @@ export function describeAvailability(report: Report): readonly string[] {
 function describeStoppedShards({ exposure, controller }: Report): readonly string[] {
   if (exposure === undefined) return [];
   const { stoppedShardNames, stoppedAtEnd } = exposure;
-  const recovered = stoppedShardNames.filter((name) => !stoppedAtEnd.includes(name));
+  const recoveredShards = stoppedShardNames.filter((name) => !stoppedAtEnd.includes(name));
   const describe = (names: readonly string[], outcome: string): readonly string[] =>
     names.length === 0 ? [] : [`${listWithNoun("Shard", names)} ${outcome}.`];
   // With a controller, a shard can also stop while all its replicas are up.
   if (controller !== undefined) {
     return [
       ...describe(stoppedAtEnd, "STOPPED accepting writes and had not recovered by the end"),
-      ...describe(recovered, "stopped accepting writes temporarily, and then recovered"),
+      ...describe(recoveredShards, "stopped accepting writes temporarily, and then recovered"),
     ];
   }
   return [
@@ -68,14 +68,14 @@ function describeStoppedShards({ exposure, controller }: Report): readonly strin
       stoppedAtEnd,
       "STOPPED and had not recovered by the end, after too few replicas were left to accept writes",
     ),
-    ...describe(recovered, "stopped temporarily, with too few replicas to accept writes, and then recovered"),
+    ...describe(recoveredShards, "stopped temporarily, with too few replicas to accept writes, and then recovered"),
   ];
 }
 
 export function describeWriteQuorum(report: Report, startsWithElection: boolean): readonly string[] {
   const { shards, unavailableSeconds, virtualSeconds } = report;
-  const stopped = describeStoppedShards(report);
-  if (unavailableSeconds === 0) return stopped;
+  const stoppedTexts = describeStoppedShards(report);
+  if (unavailableSeconds === 0) return stoppedTexts;
   const election = startsWithElection ? ", including the first election" : "";
   if (shards === undefined) {
     const part = share(unavailableSeconds / virtualSeconds);
@@ -87,8 +87,8 @@ export function describeWriteQuorum(report: Report, startsWithElection: boolean)
     if (outage > 0) byDuration.set(seconds(outage), [...(byDuration.get(seconds(outage)) ?? []), name]);
   }
   const outages = [...byDuration].map(([time, names]) => `${time} in ${listWithNoun("shard", names.toSorted())}`);
-  const others = [...byDuration.values()].slice(MAX_DURATIONS).flat().length;
-  const rest = others === 0 ? [] : [`less in ${countOfNoun(others, "other shard")}`];
-  const durations = [...outages.slice(0, MAX_DURATIONS), ...rest].join("; ");
-  return [...stopped, `Missing for ${durations}${election}.`];
+  const otherShardCount = [...byDuration.values()].slice(MAX_DURATIONS).flat().length;
+  const othersText = otherShardCount === 0 ? [] : [`less in ${countOfNoun(otherShardCount, "other shard")}`];
+  const durations = [...outages.slice(0, MAX_DURATIONS), ...othersText].join("; ");
+  return [...stoppedTexts, `Missing for ${durations}${election}.`];
 }

@@ -34,8 +34,10 @@ interface Failure {
 function findFailures(reports: readonly Report[], expected: readonly string[], test: VerdictTest): readonly Failure[] {
   return Object.keys(reports[0]?.verdicts ?? {}).flatMap((name) => {
     const failed = runsWhere(reports, name, test);
-    const first = failed[0]?.verdicts[name];
-    return first === undefined ? [] : { label: expected.includes(name) ? `${name} (expected)` : name, failed, first };
+    const firstViolation = failed[0]?.verdicts[name];
+    return firstViolation === undefined
+      ? []
+      : { label: expected.includes(name) ? `${name} (expected)` : name, failed, first: firstViolation };
   });
 }
 
@@ -55,33 +57,34 @@ function describeAnomalies(anomalies: readonly Failure[], runs: number): readonl
 
 /** Groups the properties that never failed, so that luck or a lack of cases is not mistaken for a guarantee. */
 function describeIntact(reports: readonly Report[]): readonly string[] {
-  const always = (name: string, test: VerdictTest): boolean => runsWhere(reports, name, test).length === reports.length;
-  const intact = Object.keys(reports[0]?.verdicts ?? {}).filter((name) => always(name, ({ holds }) => holds));
+  const holdsInEveryRun = (name: string, test: VerdictTest): boolean =>
+    runsWhere(reports, name, test).length === reports.length;
+  const intact = Object.keys(reports[0]?.verdicts ?? {}).filter((name) => holdsInEveryRun(name, ({ holds }) => holds));
   const gapOf = (name: string): string | undefined =>
     mergeUntested(
       reports.flatMap(({ verdicts }) => verdicts[name] ?? []),
       (run) => (reports.length === 1 ? undefined : `seed ${reports[run]?.seed}`),
     )?.reason;
-  const tested = intact.filter((name) => gapOf(name) === undefined);
-  const guaranteed = tested.filter((name) => always(name, ({ promised }) => promised));
+  const testedNames = intact.filter((name) => gapOf(name) === undefined);
+  const guaranteedNames = testedNames.filter((name) => holdsInEveryRun(name, ({ promised }) => promised));
   const labelUntested = (name: string): string => `Untested (${gapOf(name)})`;
-  const untested = groupBy(
-    intact.filter((name) => !tested.includes(name)),
+  const untestedGroups = groupBy(
+    intact.filter((name) => !testedNames.includes(name)),
     labelUntested,
   );
   return Object.entries({
-    Held: guaranteed,
-    "Held, but not guaranteed": tested.filter((name) => !guaranteed.includes(name)),
-    ...Object.fromEntries(untested.map((names) => [labelUntested(names[0]), names])),
+    Held: guaranteedNames,
+    "Held, but not guaranteed": testedNames.filter((name) => !guaranteedNames.includes(name)),
+    ...Object.fromEntries(untestedGroups.map((names) => [labelUntested(names[0]), names])),
   }).flatMap(([label, names]) => (names.length === 0 ? [] : `${label}: ${names.join(", ")}`));
 }
 
 function describeMissingFailures(reports: readonly Report[], expected: readonly string[]): readonly string[] {
   return expected.flatMap((name) => {
-    const held = reports.filter((report) => explainMissingViolation(report, name) !== undefined);
-    if (held[0] === undefined) return [];
-    const where = reports.length === 1 ? "" : ` ${describeSeeds(held, reports)}`;
-    return `UNEXPECTED: the scenario expects ${name} to be violated, but ${explainMissingViolation(held[0], name)}${where}.`;
+    const runsWithoutViolation = reports.filter((report) => explainMissingViolation(report, name) !== undefined);
+    if (runsWithoutViolation[0] === undefined) return [];
+    const seedsText = reports.length === 1 ? "" : ` ${describeSeeds(runsWithoutViolation, reports)}`;
+    return `UNEXPECTED: the scenario expects ${name} to be violated, but ${explainMissingViolation(runsWithoutViolation[0], name)}${seedsText}.`;
   });
 }
 

@@ -39,7 +39,11 @@ const METRICS: readonly Metric[] = [
   [`Goodput per second, last ${toSeconds(GOODPUT_WINDOW)} s`, "count", ({ load }) => load?.goodput, "highest"],
   ["Stale answers", "count", ({ reads }) => reads.stale],
   ["Partial answers", "count", ({ answers }) => answers?.partial],
-  ["Peak load", "share", ({ machines }) => machines && Math.max(...Object.values(machines).map((m) => m.peakBusy))],
+  [
+    "Peak load",
+    "share",
+    ({ machines }) => machines && Math.max(...Object.values(machines).map((machine) => machine.peakBusy)),
+  ],
   ...(["write", "read", "search"] as const).flatMap((kind) =>
     (["p50", "p99"] as const).map(
       (rank): Metric => [`Client ${kind} latency ${rank}`, "ms", ({ latencyMs }) => latencyMs.client[kind][rank]],
@@ -48,32 +52,35 @@ const METRICS: readonly Metric[] = [
 ];
 
 /** "in 2 of 20 runs (seeds 3 and 7)", or "in all 20 runs". */
-export function describeSeeds(some: readonly Report[], all: readonly Report[]): string {
-  const runs = countOfNoun(all.length, "run");
-  if (some.length === all.length) return all.length === 2 ? "in both runs" : `in all ${runs}`;
-  const seeds = some.map(({ seed }) => String(seed));
-  return `in ${formatQuantity.count(some.length)} of ${runs} (${listWithNoun("seed", seeds, MAX_LISTED_SEEDS)})`;
+export function describeSeeds(subset: readonly Report[], allReports: readonly Report[]): string {
+  const runs = countOfNoun(allReports.length, "run");
+  if (subset.length === allReports.length) return allReports.length === 2 ? "in both runs" : `in all ${runs}`;
+  const seeds = subset.map(({ seed }) => String(seed));
+  return `in ${formatQuantity.count(subset.length)} of ${runs} (${listWithNoun("seed", seeds, MAX_LISTED_SEEDS)})`;
 }
 
 /** The metric's row, or no row if the metric is absent or a harmless zero in every run. */
-function rowsFor([label, unit, read, order]: Metric, reports: readonly Report[]): readonly (readonly string[])[] {
-  const values = reports.flatMap((report) => read(report) ?? []).toSorted((a, b) => a - b);
-  if (order === "highest") values.reverse();
+function rowsFor(
+  [label, unit, getValue, worstEnd]: Metric,
+  reports: readonly Report[],
+): readonly (readonly string[])[] {
+  const values = reports.flatMap((report) => getValue(report) ?? []).toSorted((a, b) => a - b);
+  if (worstEnd === "highest") values.reverse();
   const valueAt = (index: number): number => values[index] ?? 0;
-  const last = values.length - 1;
-  const [best, worst] = [valueAt(0), valueAt(last)];
-  if (values.length === 0 || (worst === 0 && order === undefined)) return [];
-  const median = (valueAt(Math.floor(last / 2)) + valueAt(Math.ceil(last / 2))) / 2;
-  const seed = best === worst ? "" : String(reports.find((report) => read(report) === worst)?.seed);
+  const lastIndex = values.length - 1;
+  const [best, worst] = [valueAt(0), valueAt(lastIndex)];
+  if (values.length === 0 || (worst === 0 && worstEnd === undefined)) return [];
+  const median = (valueAt(Math.floor(lastIndex / 2)) + valueAt(Math.ceil(lastIndex / 2))) / 2;
+  const seed = best === worst ? "" : String(reports.find((report) => getValue(report) === worst)?.seed);
   return [[label, ...[best, median, worst].map(formatQuantity[unit]), seed]];
 }
 
 function describeRequests(reports: readonly Report[], kind: RequestKind): readonly string[] {
   const { noun, outage } = REQUEST_TERMS[kind];
-  const failing = reports.filter(({ clients }) => countUnsuccessful(clients[kind]) > 0);
+  const failingRuns = reports.filter(({ clients }) => countUnsuccessful(clients[kind]) > 0);
   const longest = formatQuantity.s(Math.max(...reports.map(({ clients }) => clients[outage])));
-  if (failing.length > 0)
-    return [`Some ${kind} failed ${describeSeeds(failing, reports)}. The longest ${noun} outage was ${longest}.`];
+  if (failingRuns.length > 0)
+    return [`Some ${kind} failed ${describeSeeds(failingRuns, reports)}. The longest ${noun} outage was ${longest}.`];
   if (kind !== "writes") return [];
   if (reports.every(({ clients }) => clients.writes.requests === 0)) return ["No client tried to write."];
   return [`No write failed in any run. Clients went without an acknowledgement for up to ${longest}.`];
@@ -85,24 +92,27 @@ function describeRestores(reports: readonly Report[]): readonly string[] {
     ["recoveredWrites", "recovered", "lost write"],
   ] as const;
   return effects.flatMap(([figure, verb, noun]) => {
-    const affected = reports.filter(({ backups }) => (backups?.[figure] ?? 0) > 0);
-    const total = affected.reduce((sum, { backups }) => sum + (backups?.[figure] ?? 0), 0);
+    const affectedRuns = reports.filter(({ backups }) => (backups?.[figure] ?? 0) > 0);
+    const total = affectedRuns.reduce((sum, { backups }) => sum + (backups?.[figure] ?? 0), 0);
     return total === 0
       ? []
-      : `Restores ${verb} a total of ${countOfNoun(total, noun)} ${describeSeeds(affected, reports)}.`;
+      : `Restores ${verb} a total of ${countOfNoun(total, noun)} ${describeSeeds(affectedRuns, reports)}.`;
   });
 }
 
 function describeStoppedShards(reports: readonly Report[]): readonly string[] {
-  const stopped = reports.filter(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0);
-  if (stopped.length === 0) return [];
-  const names = [...new Set(stopped.flatMap(({ exposure }) => exposure?.stoppedShardNames ?? []))].toSorted();
-  const unrecovered = stopped.filter(({ exposure }) => (exposure?.stoppedAtEnd.length ?? 0) > 0);
+  const stoppedRuns = reports.filter(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0);
+  if (stoppedRuns.length === 0) return [];
+  const names = [...new Set(stoppedRuns.flatMap(({ exposure }) => exposure?.stoppedShardNames ?? []))].toSorted();
+  const stuckRuns = stoppedRuns.filter(({ exposure }) => (exposure?.stoppedAtEnd.length ?? 0) > 0);
   const recovery =
-    unrecovered.length === 0
+    stuckRuns.length === 0
       ? "Every stopped shard recovered."
-      : `At least one shard was still stopped at the end ${describeSeeds(unrecovered, reports)}.`;
-  return [`Shards STOPPED ${describeSeeds(stopped, reports)}. Affected: ${listWithNoun("shard", names)}.`, recovery];
+      : `At least one shard was still stopped at the end ${describeSeeds(stuckRuns, reports)}.`;
+  return [
+    `Shards STOPPED ${describeSeeds(stoppedRuns, reports)}. Affected: ${listWithNoun("shard", names)}.`,
+    recovery,
+  ];
 }
 
 /** Loss and outages over all runs, then the spread of each metric with the seed that reproduces its worst value. */

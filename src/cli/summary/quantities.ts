@@ -10,7 +10,7 @@ function decimal(value: number): string {
 }
 
 /** Rounds to a tenth of a percent. Only exactly 0 and 1 appear as 0% and 100%. */
-function share(value: number): string {
+function formatShare(value: number): string {
   const tenths = Math.round(value * 1_000);
   return `${(value > 0 && value < 1 ? Math.min(999, Math.max(1, tenths)) : tenths) / 10}%`;
 }
@@ -18,15 +18,15 @@ function share(value: number): string {
 /** A formatter for each unit of the report. */
 export const formatQuantity = {
   count: decimal,
-  share,
+  share: formatShare,
   s: (value: number): string => `${decimal(value)} s`,
   ms: (value: number): string => `${decimal(value)} ms`,
   bytes: (value: number): string => (value < 1e6 ? `${decimal(value / 1e3)} kB` : `${decimal(value / 1e6)} MB`),
 } as const;
 
 /** "1 write", "1,200 writes". */
-export function countOfNoun(value: number, one: string, many: string = `${one}s`): string {
-  return `${decimal(value)} ${value === 1 ? one : many}`;
+export function countOfNoun(value: number, singular: string, pluralForm: string = `${singular}s`): string {
+  return `${decimal(value)} ${value === 1 ? singular : pluralForm}`;
 }
 
 /** "r1, r2 and r3". A long list ends with the number of omitted names. */

@@ -37,24 +37,24 @@ function describeWorkload({ workload }: RunConfig): string {
 
 /** Uses the file's own words, so that the reader can find the action there: "at 5s: crash (zone a)". */
 function describeAction({ at, every, do: verb, ...options }: ActionFile): string {
-  const when = [...(at === undefined ? [] : [`at ${at}`]), ...(every === undefined ? [] : [`every ${every}`])];
+  const timing = [...(at === undefined ? [] : [`at ${at}`]), ...(every === undefined ? [] : [`every ${every}`])];
   const details = Object.entries(options)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${name} ${JSON.stringify(value).replaceAll('"', "")}`);
-  const what = details.length === 0 ? verb : `${verb} (${details.join(", ")})`;
-  return abbreviateText(`${when.join(", ")}: ${what}`, MAX_ACTION_CHARACTERS);
+  const description = details.length === 0 ? verb : `${verb} (${details.join(", ")})`;
+  return abbreviateText(`${timing.join(", ")}: ${description}`, MAX_ACTION_CHARACTERS);
 }
 
 function describeActions({ actions, commands, until }: FoundScenario): readonly string[] {
   const startOf = ({ at, every }: ActionFile): number => parseDuration(at ?? every ?? "0s");
   const includesEnd = commands.at(-1)?.at === until;
-  const due = actions
+  const dueActions = actions
     .filter((action) => startOf(action) < until || (includesEnd && startOf(action) === until))
     .toSorted((a, b) => startOf(a) - startOf(b));
-  if (due.length === 0) return ["none"];
-  if (due.length <= MAX_ACTIONS) return due.map(describeAction);
-  const shown = due.slice(0, MAX_ACTIONS - 1).map(describeAction);
-  return [...shown, `and ${countOfNoun(due.length - shown.length, "more action")}`];
+  if (dueActions.length === 0) return ["none"];
+  if (dueActions.length <= MAX_ACTIONS) return dueActions.map(describeAction);
+  const shownActions = dueActions.slice(0, MAX_ACTIONS - 1).map(describeAction);
+  return [...shownActions, `and ${countOfNoun(dueActions.length - shownActions.length, "more action")}`];
 }
 
 /** The settings at the start of the run, and the actions that were due before it ended. */

@@ -19,19 +19,22 @@ function breakdown(counts: Readonly<Record<string, number>>): string {
     .join(", ");
 }
 
-function namesWhere<Value>(all: Readonly<Record<string, Value>>, test: (value: Value) => boolean): readonly string[] {
-  return Object.entries(all).flatMap(([name, value]) => (test(value) ? name : []));
+function namesWhere<Value>(
+  byName: Readonly<Record<string, Value>>,
+  test: (value: Value) => boolean,
+): readonly string[] {
+  return Object.entries(byName).flatMap(([name, value]) => (test(value) ? name : []));
 }
 
 function describeEnd({ machines, replicas, members, controller }: Report): string {
-  const down =
+  const downNames =
     machines === undefined
       ? namesWhere(replicas, ({ alive, membership }) => !alive && membership !== "left")
       : namesWhere(machines, ({ alive }) => !alive);
   const state =
-    down.length === 0
+    downNames.length === 0
       ? `All ${machines === undefined ? "replicas" : "machines"} are up.`
-      : `${listAtMost(down)} ${down.length === 1 ? "is" : "are"} down.`;
+      : `${listAtMost(downNames)} ${downNames.length === 1 ? "is" : "are"} down.`;
   return members === undefined
     ? state
     : `${state} ${controller === undefined ? "Voters" : "Members"}: ${listAtMost(members.voters)}.`;
@@ -43,9 +46,9 @@ function leadersIn({ replicas }: Report): readonly string[] {
 
 function describeLeaders(report: Report): string {
   if (report.shards !== undefined) {
-    const without = namesWhere(report.shards, (shard) => leadersIn(shard).length === 0);
-    if (without.length === 0) return "Every shard has a leader.";
-    return `${listWithNoun("Shard", without)} ${without.length === 1 ? "has" : "have"} no leader.`;
+    const leaderlessShards = namesWhere(report.shards, (shard) => leadersIn(shard).length === 0);
+    if (leaderlessShards.length === 0) return "Every shard has a leader.";
+    return `${listWithNoun("Shard", leaderlessShards)} ${leaderlessShards.length === 1 ? "has" : "have"} no leader.`;
   }
   const leaders = leadersIn(report);
   if (leaders.length === 0) return "There is no leader.";
@@ -87,13 +90,13 @@ function describeController({ controller, shards }: Report): readonly string[] {
 
 function describeLateLosses(count: number): readonly string[] {
   if (count === 0) return [];
-  const late = `${countOfNoun(count, "lost write was", "lost writes were")} acknowledged only after the timeout`;
-  return [`${late}, when a real client would no longer be listening.`];
+  const lateText = `${countOfNoun(count, "lost write was", "lost writes were")} acknowledged only after the timeout`;
+  return [`${lateText}, when a real client would no longer be listening.`];
 }
 
-function describeRecovery(lost: number, recovered: number): string {
-  if (recovered >= lost) return "lost, and then recovered by a restore.";
-  return `lost. A restore recovered ${formatCount(recovered)}, so ${countOfNoun(lost - recovered, "is", "are")} still LOST.`;
+function describeRecovery(lostCount: number, recoveredCount: number): string {
+  if (recoveredCount >= lostCount) return "lost, and then recovered by a restore.";
+  return `lost. A restore recovered ${formatCount(recoveredCount)}, so ${countOfNoun(lostCount - recoveredCount, "is", "are")} still LOST.`;
 }
 
 function describeLoss({
@@ -101,13 +104,13 @@ function describeLoss({
   backups,
   shards = {},
 }: Report): readonly string[] {
-  const affected = namesWhere(shards, ({ writes }) => writes.lost > 0);
-  const where = affected.length === 0 ? "" : ` in ${listWithNoun("shard", affected)}`;
-  const recovered = backups?.recoveredWrites ?? 0;
+  const affectedShards = namesWhere(shards, ({ writes }) => writes.lost > 0);
+  const shardsText = affectedShards.length === 0 ? "" : ` in ${listWithNoun("shard", affectedShards)}`;
+  const recoveredCount = backups?.recoveredWrites ?? 0;
   const loss =
     lost === 0
       ? "No acknowledged write was lost."
-      : `${countOfNoun(lost, "acknowledged write was", "acknowledged writes were")} ${recovered === 0 ? `LOST${where}.` : describeRecovery(lost, recovered)}`;
+      : `${countOfNoun(lost, "acknowledged write was", "acknowledged writes were")} ${recoveredCount === 0 ? `LOST${shardsText}.` : describeRecovery(lost, recoveredCount)}`;
   const offline = `${countOfNoun(missing, "write exists", "writes exist")} only on replicas that are down.`;
   return [loss, ...describeLateLosses(lostAfterTimeout), ...(missing === 0 ? [] : [offline])];
 }
@@ -135,14 +138,14 @@ function describeCopying({ healing, moves }: Report): readonly string[] {
   if (healing !== undefined && healing.begun > 0) {
     const cost = healing.rebuilt === 0 ? "" : ` (${bytes(healing.bytes)}, slowest ${seconds(healing.longestSeconds)})`;
     const problems = breakdown({ cancelled: healing.calledOff, STALLED: healing.stalled });
-    const finished = `${formatCount(healing.rebuilt)} of ${countOfNoun(healing.begun, "replica rebuild")} finished`;
-    lines.push(`${finished}${cost}${problems && `, ${problems}`}.`);
+    const finishedText = `${formatCount(healing.rebuilt)} of ${countOfNoun(healing.begun, "replica rebuild")} finished`;
+    lines.push(`${finishedText}${cost}${problems && `, ${problems}`}.`);
   }
   if (moves !== undefined && moves.begun > 0) {
     const cost = moves.arrived === 0 ? "" : ` (${bytes(moves.bytes)})`;
-    const cancelled = moves.calledOff === 0 ? "" : `, ${formatCount(moves.calledOff)} cancelled`;
+    const cancelledText = moves.calledOff === 0 ? "" : `, ${formatCount(moves.calledOff)} cancelled`;
     lines.push(
-      `${formatCount(moves.arrived)} of ${countOfNoun(moves.begun, "replica move")} finished${cost}${cancelled}.`,
+      `${formatCount(moves.arrived)} of ${countOfNoun(moves.begun, "replica move")} finished${cost}${cancelledText}.`,
     );
   }
   return lines;
@@ -152,10 +155,10 @@ function describeLoad({ machines = {} }: Report): readonly string[] {
   const [busiest] = Object.entries(machines).toSorted(([, a], [, b]) => b.peakBusy - a.peakBusy || b.busy - a.busy);
   if (busiest === undefined || busiest[1].peakBusy === 0) return [];
   const [name, { peakBusy, busy }] = busiest;
-  const saturated = namesWhere(machines, (machine) => machine.peakBusy >= 1);
+  const saturatedMachines = namesWhere(machines, (machine) => machine.peakBusy >= 1);
   return [
     `${name} was ${share(peakBusy)} busy in its busiest second, and ${share(busy)} on average.`,
-    ...(saturated.length > 1 ? [`${listAtMost(saturated)} each reached 100%.`] : []),
+    ...(saturatedMachines.length > 1 ? [`${listAtMost(saturatedMachines)} each reached 100%.`] : []),
   ];
 }
 
@@ -168,29 +171,29 @@ function describeGoodput({ load, virtualSeconds }: Report): readonly string[] {
   ];
 }
 
-const SKIPPED = "skipped by busy clients";
+const SKIPPED_LABEL = "skipped by busy clients";
 
 function describeWrites({ writes, clients }: Report): readonly string[] {
   if (writes.attempted === 0) return ["none"];
-  const others = breakdown({
+  const otherOutcomes = breakdown({
     refused: writes.failed,
     "with an unknown outcome": writes.unknown,
-    [SKIPPED]: writes.skipped,
+    [SKIPPED_LABEL]: writes.skipped,
     pending: writes.open,
   });
-  const late = breakdown({ "after the timeout": clients.writes.succeededLate });
+  const lateText = breakdown({ "after the timeout": clients.writes.succeededLate });
   return [
-    `${formatCount(writes.acknowledged)} of ${formatCount(writes.attempted)} acknowledged${late && ` (${late})`}${others && `; ${others}`}`,
+    `${formatCount(writes.acknowledged)} of ${formatCount(writes.attempted)} acknowledged${lateText && ` (${lateText})`}${otherOutcomes && `; ${otherOutcomes}`}`,
   ];
 }
 
 function describeReads({ reads, answers, clients }: Report): readonly string[] {
   const total = clients.reads.requests + clients.searches.requests;
   if (total === 0) return [];
-  const flawed = breakdown({ stale: reads.stale, partial: answers?.partial ?? 0 });
+  const flawedText = breakdown({ stale: reads.stale, partial: answers?.partial ?? 0 });
   const pending = clients.reads.open + clients.searches.open;
-  const others = breakdown({ unanswered: reads.unanswered, [SKIPPED]: reads.skipped, pending });
-  const line = `${formatCount(reads.served)} of ${formatCount(total)} answered${flawed && ` (${flawed})`}${others && `; ${others}`}`;
+  const otherOutcomes = breakdown({ unanswered: reads.unanswered, [SKIPPED_LABEL]: reads.skipped, pending });
+  const line = `${formatCount(reads.served)} of ${formatCount(total)} answered${flawedText && ` (${flawedText})`}${otherOutcomes && `; ${otherOutcomes}`}`;
   if (reads.recall === null || reads.leastRecall === null) return [line];
   return [line, `Search recall was ${share(reads.recall)} on average and ${share(reads.leastRecall)} at worst.`];
 }

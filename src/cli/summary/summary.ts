@@ -18,7 +18,7 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
   if (exitCode === 3) {
     return [`FAILED (exit code 3): a requirement ${puzzle === undefined ? "" : "or the puzzle's goal "}was not met.`];
   }
-  const hasViolation = reports.some(({ verdicts }) => Object.values(verdicts).some((one) => one.brokenPromise));
+  const hasViolation = reports.some(({ verdicts }) => Object.values(verdicts).some((verdict) => verdict.brokenPromise));
   const guarantees = hasViolation ? "Only the expected violations occurred" : "No guarantee was violated";
   const harms = Object.entries({
     "writes were lost": reports.some(({ writes }) => writes.lost > 0),
@@ -27,33 +27,36 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
       REQUEST_KINDS.some((kind) => countUnsuccessful(clients[kind]) > 0),
     ),
     "shards stopped": reports.some(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0),
-  }).flatMap(([harm, happened]) => (happened ? harm : []));
+  }).flatMap(([harm, hasHappened]) => (hasHappened ? harm : []));
   const requirements = require.length === 0 ? "" : " and every requirement was met";
-  const passed = `${guarantees}${requirements} (exit code 0)`;
-  if (harms.length === 0 || puzzle !== undefined) return [`${passed}.`];
-  return [`${passed}, but ${formatList(harms)}.`, 'To make such a run fail, add a limit under "require" (see --help).'];
+  const passedText = `${guarantees}${requirements} (exit code 0)`;
+  if (harms.length === 0 || puzzle !== undefined) return [`${passedText}.`];
+  return [
+    `${passedText}, but ${formatList(harms)}.`,
+    'To make such a run fail, add a limit under "require" (see --help).',
+  ];
 }
 
 /** Formats the summary of a scenario's runs. `name` is the heading if the scenario has no title. */
 export function formatSimSummary(name: string, scenario: FoundScenario, results: SeedResults): string {
   const { reports } = results;
-  const first = present(reports[0], "a report");
+  const firstReport = present(reports[0], "a report");
   const isSingle = reports.length === 1;
   const runs = isSingle
-    ? `seed ${first.seed}, run hash ${first.runHash}`
-    : `${countOfNoun(reports.length, "run")} with seeds ${first.seed} to ${reports.at(-1)?.seed}`;
+    ? `seed ${firstReport.seed}, run hash ${firstReport.runHash}`
+    : `${countOfNoun(reports.length, "run")} with seeds ${firstReport.seed} to ${reports.at(-1)?.seed}`;
   const rows: readonly LabelledText[] = [
     BLANK,
     ...summarizeSetup(scenario),
     BLANK,
-    ...(isSingle ? summarizeRun(first, scenario.config.cluster) : summarizeSeeds(reports)),
+    ...(isSingle ? summarizeRun(firstReport, scenario.config.cluster) : summarizeSeeds(reports)),
     BLANK,
     ...summarizeChecks(reports, scenario),
     ["Puzzle", results.puzzleResults],
     ["Result", describeResult(scenario, results)],
   ];
   const lines = [
-    ...wrapAtSpaces(`${first.title || name}: ${first.virtualSeconds} s simulated, ${runs}`),
+    ...wrapAtSpaces(`${firstReport.title || name}: ${firstReport.virtualSeconds} s simulated, ${runs}`),
     ...layOutLabelled(rows).map((line) => line.trimEnd()),
     "",
     "Use --format json for the full report.",

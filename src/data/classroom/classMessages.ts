@@ -15,7 +15,7 @@ import { PHONE_SEARCHES } from "./phoneSearches.ts";
 const MAX_ANSWERS = 51;
 
 /** Index into a question's answers. */
-const place = z.int().check(z.minimum(0), z.maximum(MAX_ANSWERS - 1));
+const answerIndex = z.int().check(z.minimum(0), z.maximum(MAX_ANSWERS - 1));
 
 /** Identifies a question within one lecture. The server stores votes by id, so they survive reopening the question. */
 const questionId = z.string().check(z.regex(/^[\w-]{1,64}$/));
@@ -51,7 +51,7 @@ const askedQuestion = z.object({
 });
 
 /** One phone's votes on one question. Null for a round in which it did not vote. */
-const ballot = z.object({ first: z.nullable(place), second: z.nullable(place) });
+const ballot = z.object({ first: z.nullable(answerIndex), second: z.nullable(answerIndex) });
 
 const natural = z.int().check(z.minimum(0));
 
@@ -134,7 +134,7 @@ export const rosterSchema = z.object({
 });
 
 /** Request body for `/class/answer`. */
-export const phoneAnswerSchema = z.strictObject({ question: questionId, vote, place });
+export const phoneAnswerSchema = z.strictObject({ question: questionId, vote, place: answerIndex });
 
 /** Request body for `/class/check`. `hash` identifies the commit mark that the phone compared against. */
 export const phoneCheckSchema = z.strictObject({ check: runCheck, hash: z.nullable(runHash) });

@@ -13,40 +13,40 @@ export function hasProductClients({ dataset, clients }: WorkloadConfig): boolean
 }
 
 /** Assigns phones round-robin, so that students who join one after another use different clients. */
-export function clientForPhone(number: number, { clients }: WorkloadConfig): ClientId {
-  return clientId(((number - 1) % clients) + 1);
+export function clientForPhone(phoneNumber: number, { clients }: WorkloadConfig): ClientId {
+  return clientId(((phoneNumber - 1) % clients) + 1);
 }
 
-export function phoneOrderId(number: number): string {
-  return `order-of-phone-${number}`;
+export function phoneOrderId(phoneNumber: number): string {
+  return `order-of-phone-${phoneNumber}`;
 }
 
-/** Builds the write for a purchase by phone `number`. Returns undefined if `product` is not a catalogue index. */
-export function createOrderCommand({ workload }: RunConfig, number: number, product: number): Command | undefined {
+/** Builds the write for a purchase by phone `phoneNumber`. Returns undefined if `product` is not a catalogue index. */
+export function createOrderCommand({ workload }: RunConfig, phoneNumber: number, product: number): Command | undefined {
   const { items, dimension } = datasetForWorkload(workload);
   const description = items[product]?.drafts[0]?.payload.name;
   if (description === undefined) return undefined;
   // This vector is far from every query, so orders stay out of search results. It also compresses well in a link.
-  const values = Float32Array.from({ length: dimension }, (_, at) => (at % 2 === 0 ? 1 : -1));
+  const values = Float32Array.from({ length: dimension }, (_, index) => (index % 2 === 0 ? 1 : -1));
   const payload = {
     kind: "product",
-    name: `Order of phone ${number}`,
+    name: `Order of phone ${phoneNumber}`,
     description,
     category: "Orders",
     priceCents: 0,
   } as const;
-  const draft = { kind: "put", id: phoneOrderId(number), values, payload } as const;
-  return { kind: "write", client: clientForPhone(number, workload), draft };
+  const draft = { kind: "put", id: phoneOrderId(phoneNumber), values, payload } as const;
+  return { kind: "write", client: clientForPhone(phoneNumber, workload), draft };
 }
 
 /** The names of the products that `commands` order, by the number of the phone. */
 export function findPhoneOrders(commands: readonly TimedCommand[]): ReadonlyMap<number, string> {
-  const orders = new Map<number, string>();
+  const productByPhone = new Map<number, string>();
   for (const { command } of commands) {
     if (command.kind !== "write" || command.draft.kind !== "put") continue;
     const { id, payload } = command.draft;
-    const number = ORDER_ID.exec(id)?.[1];
-    if (number !== undefined && payload.kind === "product") orders.set(Number(number), payload.description);
+    const digits = ORDER_ID.exec(id)?.[1];
+    if (digits !== undefined && payload.kind === "product") productByPhone.set(Number(digits), payload.description);
   }
-  return orders;
+  return productByPhone;
 }

@@ -61,8 +61,8 @@ export interface ComparedCase extends Figures {
   readonly seeds?: readonly Figures[];
 }
 
-export function computeShare(part: number, whole: number): number | null {
-  return whole === 0 ? null : part / whole;
+export function computeShare(part: number, total: number): number | null {
+  return total === 0 ? null : part / total;
 }
 
 /** True if clients tried to write, and no write was acknowledged. */
@@ -77,8 +77,8 @@ export function answeredNothing({ answers, failedReads }: ComparedCase): boolean
 
 interface Scale {
   readonly format: (value: number) => string;
-  /** True if `value` is above `other` by enough to count. */
-  readonly exceeds: (value: number, other: number) => boolean;
+  /** True if `value` is above `rival` by enough to count. */
+  readonly exceeds: (value: number, rival: number) => boolean;
 }
 
 /** Elections and the network vary between runs, so a difference within this share of the larger value is a tie. */
@@ -86,18 +86,21 @@ const RELATIVE_TOLERANCE = 0.1;
 const PERCENTAGE_POINT = 0.01;
 
 function createScale(format: Scale["format"], tolerance: number): Scale {
-  return { format, exceeds: (value, other) => value - other > Math.max(tolerance, RELATIVE_TOLERANCE * value) };
+  return {
+    format,
+    exceeds: (value, rival) => value - rival > Math.max(tolerance, RELATIVE_TOLERANCE * value),
+  };
 }
 
 /** A single acknowledged write matters. */
-const WRITES: Scale = { format: formatCount, exceeds: (value, other) => value > other };
+const WRITES: Scale = { format: formatCount, exceeds: (value, rival) => value > rival };
 /** Either tolerance suffices, so that 0.5% is worse than none, and 99% is worse than 90%. */
 const REQUEST_SHARE: Scale = {
   format: formatMetricShare,
-  exceeds: (value, other) => value - other > Math.min(PERCENTAGE_POINT, RELATIVE_TOLERANCE * value),
+  exceeds: (value, rival) => value - rival > Math.min(PERCENTAGE_POINT, RELATIVE_TOLERANCE * value),
 };
 const DATA_SHARE = createScale(formatMetricShare, PERCENTAGE_POINT);
-const MISSED_SHARE = createScale((missed) => formatMetricShare(1 - missed), PERCENTAGE_POINT);
+const MISSED_SHARE = createScale((missedShare) => formatMetricShare(1 - missedShare), PERCENTAGE_POINT);
 const SECONDS = createScale(formatMetricSeconds, 0.05);
 const MILLISECONDS = createScale(formatLatencyMs, 1);
 const BYTES = createScale((bytes) => formatFileSize(Math.round(bytes)), 1_000);

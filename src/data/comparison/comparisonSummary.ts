@@ -46,23 +46,25 @@ const MAX_NAMED_CASES = 6;
 /** A single search that missed at least this share of the true neighbours is worth a warning. */
 const NOTABLE_MISSED_SHARE = 0.5;
 
-function listNames(some: Cases): string {
-  const names = some.slice(0, MAX_NAMED_CASES).map(({ name }) => name);
-  return formatList(some.length > names.length ? [...names, `${formatCount(some.length - names.length)} more`] : names);
+function listNames(subset: Cases): string {
+  const names = subset.slice(0, MAX_NAMED_CASES).map(({ name }) => name);
+  return formatList(
+    subset.length > names.length ? [...names, `${formatCount(subset.length - names.length)} more`] : names,
+  );
 }
 
 /** Names cases at the start of a sentence whose verb is the same in the singular and the plural. */
-function nameSubject(some: Cases, { cases, noun }: Context): string {
-  return some.length === cases.length ? `Every ${noun}` : listNames(some);
+function nameSubject(subset: Cases, { cases, noun }: Context): string {
+  return subset.length === cases.length ? `Every ${noun}` : listNames(subset);
 }
 
 /** For example "61.0 ms to 63.1 ms", or only "63.1 ms" if the values are equal. */
 function formatRange(
-  some: Cases,
+  subset: Cases,
   key: keyof Figures | "mostMissed" | "recovered" | "stalled",
   format: (value: number) => string,
 ): string {
-  const values = some.flatMap((one) => one[key] ?? []);
+  const values = subset.flatMap((comparedCase) => comparedCase[key] ?? []);
   const [low, high] = [format(Math.min(...values)), format(Math.max(...values))];
   return low === high ? low : `${low} to ${high}`;
 }
@@ -71,36 +73,40 @@ function describeLead(
   { measure: { key, format, superlative, isSecondary }, best, behind, uncertain }: Difference,
   context: Context,
 ): string {
-  const lead = best.every((one) => one[key] === 0) ? superlative.replace("the fewest", "no") : superlative;
-  if (context.isBesideTable && !isSecondary) return lead;
-  const own = lead === superlative ? `${formatRange(best, key, format)}, ` : "";
-  const rival = behind.length === 1 && context.cases.length > 2 ? ` for ${listNames(behind)}` : "";
-  const doubted = uncertain.length === behind.length ? "this" : `the lead over ${listNames(uncertain)}`;
-  const doubt = context.lacksSeeds || uncertain.length === 0 ? "" : `; ${doubted} could be chance`;
-  return `${lead} (${own}against ${formatRange(behind, key, format)}${rival}${doubt})`;
+  const leadText = best.every((comparedCase) => comparedCase[key] === 0)
+    ? superlative.replace("the fewest", "no")
+    : superlative;
+  if (context.isBesideTable && !isSecondary) return leadText;
+  const ownRange = leadText === superlative ? `${formatRange(best, key, format)}, ` : "";
+  const rivalText = behind.length === 1 && context.cases.length > 2 ? ` for ${listNames(behind)}` : "";
+  const doubtedLead = uncertain.length === behind.length ? "this" : `the lead over ${listNames(uncertain)}`;
+  const doubtText = context.lacksSeeds || uncertain.length === 0 ? "" : `; ${doubtedLead} could be chance`;
+  return `${leadText} (${ownRange}against ${formatRange(behind, key, format)}${rivalText}${doubtText})`;
 }
 
 /** One sentence for measures that have the same best cases. */
 function describeBest(differences: Group<Difference>, context: Context): string {
   const [{ best }] = differences;
-  const leads = differences.map((difference) => describeLead(difference, context));
-  const others = context.cases.filter((one) => !best.includes(one));
-  if (best.length > MAX_NAMED_CASES && others.length <= MAX_NAMED_CASES) {
-    return `Apart from ${listNames(others)}, all have ${formatList(leads)}.`;
+  const leadTexts = differences.map((difference) => describeLead(difference, context));
+  const otherCases = context.cases.filter((comparedCase) => !best.includes(comparedCase));
+  if (best.length > MAX_NAMED_CASES && otherCases.length <= MAX_NAMED_CASES) {
+    return `Apart from ${listNames(otherCases)}, all have ${formatList(leadTexts)}.`;
   }
-  return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leads)}.`;
+  return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leadTexts)}.`;
 }
 
 /** Qualifies a lead that was measured only on the requests that a case did not fail. */
 function describeOmittedRequests(differences: readonly Difference[]): readonly string[] {
   return (["failedWrites", "failedReads"] as const).flatMap((key) => {
-    const flattered = [
-      ...new Set(differences.filter(({ measure }) => measure.omits === key).flatMap((one) => one.flattered)),
+    const flatteredCases = [
+      ...new Set(
+        differences.filter(({ measure }) => measure.omits === key).flatMap((difference) => difference.flattered),
+      ),
     ];
-    if (flattered.length === 0) return [];
+    if (flatteredCases.length === 0) return [];
     const requests = key === "failedWrites" ? "writes" : "reads and searches";
     return [
-      `However, ${formatRange(flattered, key, formatMetricShare)} of ${requests} failed with ${listNames(flattered)}.`,
+      `However, ${formatRange(flatteredCases, key, formatMetricShare)} of ${requests} failed with ${listNames(flatteredCases)}.`,
     ];
   });
 }
@@ -112,41 +118,41 @@ function selectMentioned({ cases, differences }: Context): readonly Difference[]
   return differences.filter(
     ({ measure, behind }) =>
       !measure.isSecondary ||
-      primary.every((other) => other.measure.concern !== measure.concern) ||
-      behind.some((one) => contenders.includes(one)),
+      primary.every((otherDifference) => otherDifference.measure.concern !== measure.concern) ||
+      behind.some((comparedCase) => contenders.includes(comparedCase)),
   );
 }
 
 /** A sentence about the cases that pass `test`, or nothing if there are none. */
 function describeCases(
   context: Context,
-  test: (one: ComparedCase) => boolean,
-  predicate: (some: Cases) => string,
+  test: (comparedCase: ComparedCase) => boolean,
+  predicate: (subset: Cases) => string,
 ): readonly string[] {
-  const some = context.cases.filter(test);
-  return some.length === 0 ? [] : [`${nameSubject(some, context)} ${predicate(some)}.`];
+  const matchingCases = context.cases.filter(test);
+  return matchingCases.length === 0 ? [] : [`${nameSubject(matchingCases, context)} ${predicate(matchingCases)}.`];
 }
 
 /** A loss must be reported even if it is the same in every case. */
 function describeEqualLosses({ cases, noun }: Context): readonly string[] {
   return (["lost", "discarded"] as const).flatMap((key) => {
     const count = cases[0]?.[key] ?? 0;
-    if (count === 0 || cases.some((one) => one[key] !== count)) return [];
+    if (count === 0 || cases.some((comparedCase) => comparedCase[key] !== count)) return [];
     return [`Every ${noun} ${key} ${formatCount(count)} acknowledged ${count === 1 ? "write" : "writes"}.`];
   });
 }
 
 function describeLateLosses({ cases }: Context): readonly string[] {
-  const late = cases.filter(({ lostAfterTimeout }) => lostAfterTimeout > 0);
-  if (late.length === 0) return [];
-  const counts = late
+  const casesWithLateLosses = cases.filter(({ lostAfterTimeout }) => lostAfterTimeout > 0);
+  if (casesWithLateLosses.length === 0) return [];
+  const counts = casesWithLateLosses
     .slice(0, MAX_NAMED_CASES)
     .map(
       ({ name, lost, recovered, lostAfterTimeout }) =>
         `${formatCount(lostAfterTimeout)} of ${formatCount(lost + recovered)} with ${name}`,
     );
-  const more = late.length > counts.length ? ["more in other columns"] : [];
-  return [`Some lost writes were acknowledged only after their timeout: ${formatList([...counts, ...more])}.`];
+  const overflowNote = casesWithLateLosses.length > counts.length ? ["more in other columns"] : [];
+  return [`Some lost writes were acknowledged only after their timeout: ${formatList([...counts, ...overflowNote])}.`];
 }
 
 /** What a reader must know about a concern, whether or not the cases differ on it. */
@@ -156,8 +162,8 @@ const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly s
     ...describeCases(
       context,
       ({ recovered }) => recovered > 0,
-      (some) =>
-        `also lost writes that a restore brought back (${formatRange(some, "recovered", formatCount)}), which are not counted`,
+      (subset) =>
+        `also lost writes that a restore brought back (${formatRange(subset, "recovered", formatCount)}), which are not counted`,
     ),
     ...describeCases(context, acknowledgedNothing, () => "acknowledged no writes at all"),
     ...describeLateLosses(context),
@@ -173,7 +179,8 @@ const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly s
     ...describeCases(
       context,
       ({ stalled }) => stalled > 0,
-      (some) => `left ${formatRange(some, "stalled", formatCount)} requests waiting at the end, which count as failed`,
+      (subset) =>
+        `left ${formatRange(subset, "stalled", formatCount)} requests waiting at the end, which count as failed`,
     ),
     ...describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
   ],
@@ -181,8 +188,8 @@ const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly s
     describeCases(
       context,
       ({ mostMissed }) => (mostMissed ?? 0) >= NOTABLE_MISSED_SHARE,
-      (some) =>
-        `missed ${formatRange(some, "mostMissed", formatMetricShare)} of the true neighbours in the worst search`,
+      (subset) =>
+        `missed ${formatRange(subset, "mostMissed", formatMetricShare)} of the true neighbours in the worst search`,
     ),
 };
 
@@ -201,7 +208,8 @@ function describeVerdict({ cases, differences, winners, noun, scope, lacksSeeds 
     return `${listNames(winners)} ${winners.length === 1 ? "is" : "are"} best ${scope}, ${qualifyWin(winners)}.`;
   }
   if (differences.length === 0) return `No ${noun} is measurably better than another ${scope}.`;
-  if (cases.every((one) => isClearlyBehind(one, differences))) return `No ${noun} is best on every concern ${scope}.`;
+  if (cases.every((comparedCase) => isClearlyBehind(comparedCase, differences)))
+    return `No ${noun} is best on every concern ${scope}.`;
   const advice = ` Any difference could be chance: use at least ${minSeedsForSignificance(cases.length)} seeds.`;
   return `No ${noun} is clearly best ${scope}.${lacksSeeds ? advice : ""}`;
 }
@@ -210,13 +218,13 @@ export function concludeComparison(cases: Cases, wording: ConclusionWording): Co
   const seeds = cases[0]?.seeds;
   const lacksSeeds = seeds !== undefined && seeds.length < minSeedsForSignificance(cases.length);
   const context = { ...wording, ...findTradeOffs(cases), cases, lacksSeeds };
-  const mentioned = selectMentioned(context);
+  const mentionedDifferences = selectMentioned(context);
   const findings = CONCERNS.map((concern) => {
-    const own = mentioned.filter(({ measure }) => measure.concern === concern);
-    const groups = groupBy(own, ({ best }) => best.map((one) => cases.indexOf(one)).join());
+    const ofConcern = mentionedDifferences.filter(({ measure }) => measure.concern === concern);
+    const groups = groupBy(ofConcern, ({ best }) => best.map((comparedCase) => cases.indexOf(comparedCase)).join());
     const sentences = [
       ...groups.map((group) => describeBest(group, context)),
-      ...describeOmittedRequests(own),
+      ...describeOmittedRequests(ofConcern),
       ...(CAVEATS[concern]?.(context) ?? []),
     ];
     return { concern, sentences };

@@ -57,7 +57,7 @@ function withController(mode: ClusterConfig["mode"], options: Partial<Controller
   return { ...STRONGEST_CONFIG, mode, controller: { ...DEFAULT_CONTROLLER, ...options } };
 }
 
-const controlled: readonly Column[] = [
+const controllerColumns: readonly Column[] = [
   { name: "asynchronous", cluster: withController("asynchronous") },
   { name: "asynchronous, with a lease", cluster: withController("asynchronous", { lease: millis(400) }) },
   { name: "quorum, W above 1", cluster: withController("quorum") },
@@ -75,16 +75,16 @@ const OVERLAPPING_QUORUMS = {
   writeQuorum: 2,
   readQuorum: 2,
 } as const;
-const REPAIRING = { ...DEFAULT_LEADERLESS, readRepair: "blocking" } as const;
+const WITH_READ_REPAIR = { ...DEFAULT_LEADERLESS, readRepair: "blocking" } as const;
 
 const leaderless: readonly Column[] = [
   { name: "W + R at most N", cluster: { ...OVERLAPPING_QUORUMS, readQuorum: 1 } },
   { name: "W + R above N", cluster: OVERLAPPING_QUORUMS },
-  { name: "and blocking repair", cluster: { ...OVERLAPPING_QUORUMS, leaderless: REPAIRING } },
-  { name: "and a wrong clock", cluster: { ...OVERLAPPING_QUORUMS, leaderless: REPAIRING }, wrongClock: true },
+  { name: "and blocking repair", cluster: { ...OVERLAPPING_QUORUMS, leaderless: WITH_READ_REPAIR } },
+  { name: "and a wrong clock", cluster: { ...OVERLAPPING_QUORUMS, leaderless: WITH_READ_REPAIR }, wrongClock: true },
   {
     name: "and read before writing",
-    cluster: { ...OVERLAPPING_QUORUMS, leaderless: { ...REPAIRING, askBeforeWriting: true } },
+    cluster: { ...OVERLAPPING_QUORUMS, leaderless: { ...WITH_READ_REPAIR, askBeforeWriting: true } },
     wrongClock: true,
   },
 ];
@@ -169,15 +169,15 @@ const FAULTS: readonly (readonly [string, readonly FaultKind[]])[] = [
 
 /** Returns the tables as data, for both the generated documentation and the app. */
 export function buildGuaranteeTables() {
-  const others = CHECKED_GUARANTEES.raft.filter((name) => !READ_GUARANTEES.includes(name));
+  const otherGuarantees = CHECKED_GUARANTEES.raft.filter((name) => !READ_GUARANTEES.includes(name));
   const readers = policies.map(([name, readPolicy, readQuorum]) => ({
     name,
     cluster: { ...STRONGEST_CONFIG, readPolicy, readQuorum },
   }));
   return {
-    modes: grid(others, modes),
+    modes: grid(otherGuarantees, modes),
     reads: grid(READ_GUARANTEES, readers),
-    controller: grid(CHECKED_GUARANTEES.primaryBackup, controlled, CONTROLLER_NOTE),
+    controller: grid(CHECKED_GUARANTEES.primaryBackup, controllerColumns, CONTROLLER_NOTE),
     leaderless: grid(CHECKED_GUARANTEES.leaderless, leaderless, CLOCK_SKEW_NOTE),
     regional: grid(
       [...REGIONAL_GUARANTEES, ...CHECKED_GUARANTEES.leaderless],

@@ -45,45 +45,52 @@ export function minSeedsForSignificance(caseCount: number): number {
   return seeds;
 }
 
-function isWorse(one: Figures | undefined, other: Figures | undefined, { key, exceeds }: Measure): boolean {
-  const [value, otherValue] = [one?.[key], other?.[key]];
+function isWorse(figures: Figures | undefined, otherFigures: Figures | undefined, { key, exceeds }: Measure): boolean {
+  const [value, otherValue] = [figures?.[key], otherFigures?.[key]];
   return typeof value === "number" && typeof otherValue === "number" && exceeds(value, otherValue);
 }
 
-function isConsistentlyWorse({ seeds }: ComparedCase, other: ComparedCase, measure: Measure, level: number): boolean {
+function isConsistentlyWorse(
+  { seeds }: ComparedCase,
+  otherCase: ComparedCase,
+  measure: Measure,
+  level: number,
+): boolean {
   if (seeds === undefined) return true;
-  const worse = seeds.filter((seed, at) => isWorse(seed, other.seeds?.[at], measure)).length;
-  const better = seeds.filter((seed, at) => isWorse(other.seeds?.[at], seed, measure)).length;
-  return worse > better && signTestPValue(better, worse) < level;
+  const worseSeedCount = seeds.filter((seed, index) => isWorse(seed, otherCase.seeds?.[index], measure)).length;
+  const betterSeedCount = seeds.filter((seed, index) => isWorse(otherCase.seeds?.[index], seed, measure)).length;
+  return worseSeedCount > betterSeedCount && signTestPValue(betterSeedCount, worseSeedCount) < level;
 }
 
 /** A case that fails this much more of its requests than another is flattered by figures that leave them out. */
 const FLATTERING_FAILURE_SHARE = 0.1;
 
 function listFlattered(
-  best: readonly ComparedCase[],
+  bestCases: readonly ComparedCase[],
   cases: readonly ComparedCase[],
   { omits }: Measure,
 ): readonly ComparedCase[] {
   if (omits === undefined) return [];
-  const lowest = Math.min(...cases.flatMap((one) => one[omits] ?? []));
-  return best.filter((one) => (one[omits] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE);
+  const lowest = Math.min(...cases.flatMap((entry) => entry[omits] ?? []));
+  return bestCases.filter((entry) => (entry[omits] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE);
 }
 
 function findDifference(cases: readonly ComparedCase[], measure: Measure): Difference | undefined {
-  const measured = cases.filter((one) => typeof one[measure.key] === "number");
-  const lowestValue = Math.min(...measured.flatMap((one) => one[measure.key] ?? []));
-  const lowest = measured.filter((one) => one[measure.key] === lowestValue);
-  const behind = measured.filter((one) => isWorse(one, lowest[0], measure) && !measure.isHarmless?.(one));
+  const measured = cases.filter((entry) => typeof entry[measure.key] === "number");
+  const lowestValue = Math.min(...measured.flatMap((entry) => entry[measure.key] ?? []));
+  const lowest = measured.filter((entry) => entry[measure.key] === lowestValue);
+  const behind = measured.filter((entry) => isWorse(entry, lowest[0], measure) && !measure.isHarmless?.(entry));
   if (behind.length === 0) return undefined;
-  const best = measured.filter((one) => !isWorse(one, lowest[0], measure));
+  const best = measured.filter((entry) => !isWorse(entry, lowest[0], measure));
   const level = pairwiseSignificanceLevel(cases.length);
   return {
     measure,
     best,
     flattered: listFlattered(best, cases, measure),
     behind,
-    uncertain: behind.filter((one) => !lowest.some((other) => isConsistentlyWorse(one, other, measure, level))),
+    uncertain: behind.filter(
+      (entry) => !lowest.some((otherCase) => isConsistentlyWorse(entry, otherCase, measure, level)),
+    ),
   };
 }
 
@@ -92,20 +99,22 @@ export function listUnbeaten(
   cases: readonly ComparedCase[],
   differences: readonly Difference[],
 ): readonly ComparedCase[] {
-  return cases.filter((one) => differences.every(({ behind }) => !behind.includes(one)));
+  return cases.filter((entry) => differences.every(({ behind }) => !behind.includes(entry)));
 }
 
-export function isClearlyBehind(one: ComparedCase, differences: readonly Difference[]): boolean {
-  return differences.some(({ behind, uncertain }) => behind.includes(one) && !uncertain.includes(one));
+export function isClearlyBehind(entry: ComparedCase, differences: readonly Difference[]): boolean {
+  return differences.some(({ behind, uncertain }) => behind.includes(entry) && !uncertain.includes(entry));
 }
 
 export function findTradeOffs(cases: readonly ComparedCase[]): TradeOffs {
   const differences = MEASURES.flatMap((measure) => findDifference(cases, measure) ?? []);
   // Requests that are still open have not failed yet, so no measure needs to show that a case served none.
-  const candidates = listUnbeaten(cases, differences).filter((one) =>
-    [acknowledgedNothing, answeredNothing].every((servedNothing) => !servedNothing(one) || cases.every(servedNothing)),
+  const candidates = listUnbeaten(cases, differences).filter((entry) =>
+    [acknowledgedNothing, answeredNothing].every(
+      (servedNothing) => !servedNothing(entry) || cases.every(servedNothing),
+    ),
   );
-  const others = cases.filter((one) => !candidates.includes(one));
-  const isDecided = others.length > 0 && others.every((one) => isClearlyBehind(one, differences));
+  const otherCases = cases.filter((entry) => !candidates.includes(entry));
+  const isDecided = otherCases.length > 0 && otherCases.every((entry) => isClearlyBehind(entry, differences));
   return { differences, winners: isDecided ? candidates : [] };
 }

@@ -59,8 +59,8 @@ export function concernsSearches({ error }: CellWarning): boolean {
 /** One phrase for each server, such as "real servers may take longer". */
 export function abbreviateWarnings(warnings: readonly CellWarning[]): readonly string[] {
   const nameServer = ({ server = "real servers" }: CellWarning): string => server;
-  return groupBy(warnings, nameServer).map((same) => {
-    const phrases = new Set(same.map(({ error }) => ERRORS[error].phrase));
-    return `${nameServer(same[0])} may ${formatList([...phrases], "or")}`;
+  return groupBy(warnings, nameServer).map((serverWarnings) => {
+    const phrases = new Set(serverWarnings.map(({ error }) => ERRORS[error].phrase));
+    return `${nameServer(serverWarnings[0])} may ${formatList([...phrases], "or")}`;
   });
 }

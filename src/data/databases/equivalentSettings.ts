@@ -28,26 +28,34 @@ export interface EquivalentSetting {
 
 export type NamedSetting = readonly [name: string, setting: EquivalentSetting];
 
-/** Selects the template for a quorum of `copies`. `groups` holds the size of the cluster, or of each region. */
-function selectTemplate(words: TemplatesByQuorum, copies: number, groups: readonly number[]): SettingTemplate {
-  const named = [
-    copies === 1 ? words.one : undefined,
-    groups.every((size) => copies === defaultQuorumSize(size)) ? words.majority : undefined,
-    groups.every((size) => copies === size) ? words.all : undefined,
-    copies === 2 ? words.two : undefined,
-    copies === 3 ? words.three : undefined,
+/** Selects the template for a quorum of `replicaCount`. `groups` holds the size of the cluster, or of each region. */
+function selectTemplate(
+  templates: TemplatesByQuorum,
+  replicaCount: number,
+  groups: readonly number[],
+): SettingTemplate {
+  const applicable = [
+    replicaCount === 1 ? templates.one : undefined,
+    groups.every((size) => replicaCount === defaultQuorumSize(size)) ? templates.majority : undefined,
+    groups.every((size) => replicaCount === size) ? templates.all : undefined,
+    replicaCount === 2 ? templates.two : undefined,
+    replicaCount === 3 ? templates.three : undefined,
   ];
-  return named.find((wording) => wording !== undefined) ?? words.other;
+  return applicable.find((wording) => wording !== undefined) ?? templates.other;
 }
 
-function fillTemplate(wording: SettingTemplate, copies: number): EquivalentSetting {
+function fillTemplate(wording: SettingTemplate, replicaCount: number): EquivalentSetting {
   if (typeof wording !== "string" && !("set" in wording)) {
     return "how" in wording
       ? { kind: "how", text: wording.how, note: "" }
       : { kind: "none", text: wording.none, note: "" };
   }
   const { set, note } = typeof wording === "string" ? { set: wording, note: "" } : wording;
-  return { kind: "setting", text: set.replace("{copies}", `${copies}`).replace("{others}", `${copies - 1}`), note };
+  return {
+    kind: "setting",
+    text: set.replace("{copies}", `${replicaCount}`).replace("{others}", `${replicaCount - 1}`),
+    note,
+  };
 }
 
 const NO_IN_SYNC_SET: SettingTemplate = { none: "This database has no in-sync set that shrinks when a replica fails." };
@@ -62,31 +70,31 @@ function selectFailover({ controller }: Database, cluster: ClusterConfig): Recor
 /** The rows that the table of settings does not cover, such as the options of a request. */
 function listAdvice(database: Database, { cluster, shards }: MappedConfig): readonly NamedSetting[] {
   const { replicaCount, readQuorum, regions } = cluster;
-  const copies = replicasToAcknowledge(cluster);
+  const requiredCopies = replicasToAcknowledge(cluster);
   const policy = effectiveReadPolicy(cluster);
   const isRegional = usesRegionalQuorums(cluster);
   const groups = isRegional ? regions.map(({ replicas }) => replicas.length) : [replicaCount];
-  const own = isRegional ? database.ownRegion : undefined;
-  const writes = (hasController(cluster) ? database.controller?.write : own?.write) ?? database.write;
+  const regionalTemplates = isRegional ? database.ownRegion : undefined;
+  const writes = (hasController(cluster) ? database.controller?.write : regionalTemplates?.write) ?? database.write;
   return Object.entries({
-    Write: writes && selectTemplate(writes, copies, groups),
+    Write: writes && selectTemplate(writes, requiredCopies, groups),
     "On disk": database.disk,
     Read:
       policy === "quorum"
-        ? selectTemplate(own?.read ?? database.read.quorum, readQuorum, groups)
+        ? selectTemplate(regionalTemplates?.read ?? database.read.quorum, readQuorum, groups)
         : database.read[policy],
     Regions: regions.length === 0 ? undefined : (database.regions ?? PLACE_BY_HAND),
     Zones: shards?.zones && (database.zones ?? PLACE_BY_HAND),
     ...selectFailover(database, cluster),
   }).flatMap(([name, wording]): NamedSetting[] =>
-    wording === undefined ? [] : [[name, fillTemplate(wording, name === "Read" ? readQuorum : copies)]],
+    wording === undefined ? [] : [[name, fillTemplate(wording, name === "Read" ? readQuorum : requiredCopies)]],
   );
 }
 
 function printValues(group: SettingGroup, values: SettingValues): string {
-  const spelled = spellValues(group, values);
+  const settingTexts = spellValues(group, values);
   const pairs = listRows(group).flatMap(({ name, prefix = "" }) =>
-    name in spelled ? `${prefix}${name}: ${spelled[name]}` : [],
+    name in settingTexts ? `${prefix}${name}: ${settingTexts[name]}` : [],
   );
   return group.print?.(values) ?? (pairs.length === 1 ? pairs.join() : `{ ${pairs.join(", ")} }`);
 }
@@ -94,29 +102,29 @@ function printValues(group: SettingGroup, values: SettingValues): string {
 function translateGroup(
   group: SettingGroup,
   config: MappedConfig,
-  entered: SettingValues,
+  enteredValues: SettingValues,
 ): EquivalentSetting | undefined {
-  const reading = readGroup(group, config, entered);
-  if (reading === undefined) return undefined;
-  if ("none" in reading) return { kind: "none", text: reading.none, note: "" };
-  const { values, mismatch } = reading;
+  const groupReading = readGroup(group, config, enteredValues);
+  if (groupReading === undefined) return undefined;
+  if ("none" in groupReading) return { kind: "none", text: groupReading.none, note: "" };
+  const { values, mismatch } = groupReading;
   const refusal = explainRefusal(group, values, config);
   if (refusal !== undefined) return { kind: "none", text: refusal, note: "" };
   const notes = [group.note ?? [], mismatch === undefined ? [] : `This is only the closest equivalent. ${mismatch}`];
   return { kind: "setting", text: printValues(group, values), note: notes.flat().join(" ") };
 }
 
-/** The rows that apply to a run, for display. `entered` has the settings from which the run's options were derived. */
+/** The rows that apply to a run, for display. `enteredValues` has the settings from which the run's options were derived. */
 export function listSettings(
   database: Database,
   config: MappedConfig,
-  entered: SettingValues = {},
+  enteredValues: SettingValues = {},
 ): readonly NamedSetting[] {
-  const own = database.settings.groups.flatMap((group): NamedSetting[] => {
-    const setting = translateGroup(group, config, entered);
+  const native = database.settings.groups.flatMap((group): NamedSetting[] => {
+    const setting = translateGroup(group, config, enteredValues);
     return setting === undefined ? [] : [[group.label, setting]];
   });
-  return [...own, ...listAdvice(database, config).filter(([name]) => own.every(([label]) => label !== name))];
+  return [...native, ...listAdvice(database, config).filter(([name]) => native.every(([label]) => label !== name))];
 }
 
 /** The reasons why no configuration of `database` gives the cluster's options. */
@@ -124,9 +132,9 @@ export function listMismatches(database: Database, config: MappedConfig): readon
   // How a database uses its disk does not depend on the options, so its presets list that among their differences.
   const missing = listSettings(database, config).filter(([name, { kind }]) => kind === "none" && name !== "On disk");
   const mismatches = database.settings.groups.flatMap((group) => {
-    const reading = group.read(config);
-    return reading && "values" in reading && reading.mismatch
-      ? [[group.label, { text: reading.mismatch }] as const]
+    const groupReading = group.read(config);
+    return groupReading && "values" in groupReading && groupReading.mismatch
+      ? [[group.label, { text: groupReading.mismatch }] as const]
       : [];
   });
   return [...missing, ...mismatches].map(

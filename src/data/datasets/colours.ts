@@ -56,22 +56,22 @@ const namedColours: ReadonlyMap<string, string> = new Map(
 
 /** Reads a typed colour: a CSS name (spaces, hyphens and capitals don't matter), or three or six hex digits. */
 export function parseColour(text: string): ParsedColour {
-  const typed = text.normalize("NFKC").trim();
-  const named = namedColours.get(typed.toLowerCase().replace(/[\s_-]+/g, ""));
-  if (named !== undefined) return { ok: true, hex: named };
-  const digits = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(typed)?.[1]?.toLowerCase();
+  const normalizedText = text.normalize("NFKC").trim();
+  const namedHex = namedColours.get(normalizedText.toLowerCase().replace(/[\s_-]+/g, ""));
+  if (namedHex !== undefined) return { ok: true, hex: namedHex };
+  const digits = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(normalizedText)?.[1]?.toLowerCase();
   if (digits !== undefined) return { ok: true, hex: `#${digits.length === 3 ? digits.replace(/./g, "$&$&") : digits}` };
   const remedy = "Type a CSS colour name such as tomato, or a hex value such as #ff6347.";
-  if (typed === "") return { ok: false, message: remedy };
-  if (typed.startsWith("#")) {
+  if (normalizedText === "") return { ok: false, message: remedy };
+  if (normalizedText.startsWith("#")) {
     return {
       ok: false,
-      message: `"${truncate(typed)}" is not a hex colour: # and three or six digits, as in #ff6347.`,
+      message: `"${truncate(normalizedText)}" is not a hex colour: # and three or six digits, as in #ff6347.`,
     };
   }
-  const close = similarColourNames(typed);
+  const close = similarColourNames(normalizedText);
   const hint = close.length > 0 ? ` Did you mean ${close.join(" or ")}?` : "";
-  return { ok: false, message: `No CSS colour is called "${truncate(typed)}".${hint} ${remedy}` };
+  return { ok: false, message: `No CSS colour is called "${truncate(normalizedText)}".${hint} ${remedy}` };
 }
 
 /** The embedding of a colour given by CSS name or hex value, or a message about a wrong name or value. */
@@ -101,9 +101,9 @@ export function coloursDataset(): DatasetContent {
 
 /** A version of an item, with this colour and name. Throws for a wrong hex value, which {@link parseColour} finds. */
 export function colourDraft(payload: ColourPayload): ItemVariant {
-  const embedded = embedColour(payload.hex);
-  assert(embedded.ok, `no embedding for colour ${payload.hex}`);
-  return { text: `${payload.name} ${payload.hex}`, payload, embedding: embedded.vector };
+  const embeddingResult = embedColour(payload.hex);
+  assert(embeddingResult.ok, `no embedding for colour ${payload.hex}`);
+  return { text: `${payload.name} ${payload.hex}`, payload, embedding: embeddingResult.vector };
 }
 
 /**
@@ -111,33 +111,35 @@ export function colourDraft(payload: ColourPayload): ItemVariant {
  * because white cannot get lighter and sRGB clips out-of-gamut colours.
  */
 function colourItem(name: string, hex: string): DatasetItem {
-  const own = oklabOfHex(hex);
+  const baseColour = oklabOfHex(hex);
   const drafts: ItemVariant[] = [colourDraft({ kind: "colour", name, hex })];
-  const places = [own];
+  const usedColours = [baseColour];
   for (const shade of shades) {
-    const lightness = own.lightness + shade.lightness;
-    const shaded = hexOfOklab({ lightness, a: own.a * shade.chroma, b: own.b * shade.chroma });
-    const place = oklabOfHex(shaded);
-    if (drafts.length === 3 || places.some((other) => oklabDistance(other, place) < MIN_SHADE_DISTANCE)) continue;
-    places.push(place);
-    drafts.push(colourDraft({ kind: "colour", name: `${name}, ${shade.word}`, hex: shaded }));
+    const lightness = baseColour.lightness + shade.lightness;
+    const shadeHex = hexOfOklab({ lightness, a: baseColour.a * shade.chroma, b: baseColour.b * shade.chroma });
+    const oklab = oklabOfHex(shadeHex);
+    if (drafts.length === 3 || usedColours.some((usedColour) => oklabDistance(usedColour, oklab) < MIN_SHADE_DISTANCE))
+      continue;
+    usedColours.push(oklab);
+    drafts.push(colourDraft({ kind: "colour", name: `${name}, ${shade.word}`, hex: shadeHex }));
   }
   return { id: name, drafts };
 }
 
 /** Up to two colour names that share many letters with the typed text, the most similar first. */
-function similarColourNames(typed: string): string[] {
-  const wanted = embedText(typed);
-  if (!wanted.ok) return [];
-  const scored = [...namedColours.keys()].map((name) => {
+function similarColourNames(input: string): string[] {
+  const inputEmbedding = embedText(input);
+  if (!inputEmbedding.ok) return [];
+  const scoredNames = [...namedColours.keys()].map((name) => {
     const candidate = embedText(name);
     let cosine = 0;
-    if (candidate.ok) for (const [at, value] of wanted.vector.entries()) cosine += value * (candidate.vector[at] ?? 0);
+    if (candidate.ok)
+      for (const [index, value] of inputEmbedding.vector.entries()) cosine += value * (candidate.vector[index] ?? 0);
     return { name, cosine };
   });
-  return scored
+  return scoredNames
     .filter(({ cosine }) => cosine > 0.3)
-    .sort((one, other) => other.cosine - one.cosine)
+    .sort((a, b) => b.cosine - a.cosine)
     .slice(0, 2)
     .map(({ name }) => name);
 }

@@ -14,7 +14,7 @@ const builders: Record<BuiltInDataset, () => DatasetContent> = {
   products: getSharedProductsDataset,
   colours: coloursDataset,
 };
-const built = new Map<BuiltInDataset, DatasetContent>();
+const datasetCache = new Map<BuiltInDataset, DatasetContent>();
 
 /**
  * The dataset of this name. All callers share one object and must not change it. Throws MissingDataError for loaded
@@ -22,10 +22,10 @@ const built = new Map<BuiltInDataset, DatasetContent>();
  */
 export function datasetByName(name: DatasetName): DatasetContent {
   if (isImportedDataset(name)) return getLoadedDataset(name);
-  const known = built.get(name);
-  if (known !== undefined) return known;
+  const cached = datasetCache.get(name);
+  if (cached !== undefined) return cached;
   const content = builders[name]();
-  built.set(name, content);
+  datasetCache.set(name, content);
   return content;
 }
 
@@ -40,20 +40,20 @@ const dualEmbeddingCache = new WeakMap<DatasetContent, DatasetContent>();
  * semantic ones, so its items hold both vectors, concatenated.
  */
 export function datasetForWorkload({ dataset, embedding }: DatasetSelection): DatasetContent {
-  const letters = datasetByName(dataset);
-  const meaning = embedding === undefined ? undefined : letters.byMeaning;
-  if (meaning === undefined) return letters;
+  const lexicalDataset = datasetByName(dataset);
+  const meaning = embedding === undefined ? undefined : lexicalDataset.byMeaning;
+  if (meaning === undefined) return lexicalDataset;
   if (embedding === "meaning") return meaning;
-  const known = dualEmbeddingCache.get(letters);
-  if (known !== undefined) return known;
-  const items = letters.items.map(({ id, drafts }, item) => ({
+  const cached = dualEmbeddingCache.get(lexicalDataset);
+  if (cached !== undefined) return cached;
+  const items = lexicalDataset.items.map(({ id, drafts }, item) => ({
     id,
-    drafts: drafts.map((draft, at) => {
-      const second = meaning.items[item]?.drafts[at]?.embedding ?? [];
-      return { ...draft, embedding: Float32Array.of(...draft.embedding, ...second) };
+    drafts: drafts.map((draft, index) => {
+      const semanticValues = meaning.items[item]?.drafts[index]?.embedding ?? [];
+      return { ...draft, embedding: Float32Array.of(...draft.embedding, ...semanticValues) };
     }),
   }));
-  const both = { ...letters, dimension: letters.dimension + meaning.dimension, items };
-  dualEmbeddingCache.set(letters, both);
-  return both;
+  const combined = { ...lexicalDataset, dimension: lexicalDataset.dimension + meaning.dimension, items };
+  dualEmbeddingCache.set(lexicalDataset, combined);
+  return combined;
 }

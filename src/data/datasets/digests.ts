@@ -9,16 +9,16 @@ export function digestOfTable({ ids, texts, vectors }: Omit<LoadedTable, "data">
   for (const id of ids) feedText(hash, id);
   for (const text of texts) feedText(hash, text);
   const bits = new Int32Array(vectors.buffer, vectors.byteOffset, vectors.length);
-  for (let at = 0; at < bits.length; at += 1) feedUint32(hash, bits[at] ?? 0);
+  for (let index = 0; index < bits.length; index += 1) feedUint32(hash, bits[index] ?? 0);
   return hashText(hash);
 }
 
 export function digestOfBytes(bytes: Uint8Array): HashText {
   const hash = createHash();
-  const words = bytes.length >> 2;
+  const wordCount = bytes.length >> 2;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   feedInteger(hash, bytes.length);
-  for (let word = 0; word < words; word += 1) feedUint32(hash, view.getInt32(word * 4, true));
-  for (let at = words * 4; at < bytes.length; at += 1) feedUint32(hash, view.getUint8(at));
+  for (let word = 0; word < wordCount; word += 1) feedUint32(hash, view.getInt32(word * 4, true));
+  for (let index = wordCount * 4; index < bytes.length; index += 1) feedUint32(hash, view.getUint8(index));
   return hashText(hash);
 }

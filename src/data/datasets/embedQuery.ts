@@ -19,8 +19,8 @@ function embedParts(parts: readonly WeightedText[], embedding: ShopEmbedding | u
   if (embedding === undefined) return embedWeighted(parts);
   const meaning = embedSemantic(parts);
   if (embedding === "meaning" || !meaning.ok) return meaning;
-  const letters = embedWeighted(parts);
-  return letters.ok ? { ok: true, vector: Float32Array.of(...letters.vector, ...meaning.vector) } : letters;
+  const lexical = embedWeighted(parts);
+  return lexical.ok ? { ok: true, vector: Float32Array.of(...lexical.vector, ...meaning.vector) } : lexical;
 }
 
 /** The embedding of a typed query: words for products and imported texts, a name or hex value for colours. */

@@ -7,28 +7,28 @@ export interface FoundRows {
   readonly hasMore: boolean;
 }
 
-/** The rank of an item for `wanted`, in lower case: 0 if it is the id, up to 3 for a weak match, else undefined. */
-function rankOf({ id, drafts }: DatasetItem, wanted: string): number | undefined {
+/** The rank of an item for `needle`, in lower case: 0 if it is the id, up to 3 for a weak match, else undefined. */
+function rankOf({ id, drafts }: DatasetItem, needle: string): number | undefined {
   const name = id.toLowerCase();
-  if (name === wanted) return 0;
+  if (name === needle) return 0;
   const text = drafts[0]?.text.toLowerCase() ?? "";
-  if (name.startsWith(wanted)) return 1;
-  if (text.startsWith(wanted)) return 2;
-  return name.includes(wanted) || text.includes(wanted) ? 3 : undefined;
+  if (name.startsWith(needle)) return 1;
+  if (text.startsWith(needle)) return 2;
+  return name.includes(needle) || text.includes(needle) ? 3 : undefined;
 }
 
-/** Up to `most` rows with `typed` in their id or text; the first rows when `typed` is empty. */
-export function findRows({ items }: DatasetContent, typed: string, most: number): FoundRows {
-  const wanted = typed.trim().toLowerCase();
-  if (wanted === "") return { rows: items.slice(0, most), hasMore: items.length > most };
+/** Up to `maxRows` rows with `input` in their id or text; the first rows when `input` is empty. */
+export function findRows({ items }: DatasetContent, input: string, maxRows: number): FoundRows {
+  const needle = input.trim().toLowerCase();
+  if (needle === "") return { rows: items.slice(0, maxRows), hasMore: items.length > maxRows };
   const byRank: DatasetItem[][] = [[], [], [], []];
   let count = 0;
   for (const item of items) {
-    const rank = rankOf(item, wanted);
+    const rank = rankOf(item, needle);
     if (rank === undefined) continue;
     count += 1;
-    const found = byRank[rank];
-    if (found !== undefined && found.length < most) found.push(item);
+    const rankMatches = byRank[rank];
+    if (rankMatches !== undefined && rankMatches.length < maxRows) rankMatches.push(item);
   }
-  return { rows: byRank.flat().slice(0, most), hasMore: count > most };
+  return { rows: byRank.flat().slice(0, maxRows), hasMore: count > maxRows };
 }

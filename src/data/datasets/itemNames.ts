@@ -7,7 +7,7 @@ import { productPayloads } from "./products.ts";
 type Payloads = ReadonlyMap<string, ItemPayload>;
 
 /** Cache for the most recently requested data set, keyed by its name or digest. */
-let last:
+let cachedNames:
   | { readonly key: string; readonly payloads: Payloads; readonly names: ReadonlyMap<string, string> }
   | undefined;
 
@@ -16,18 +16,18 @@ function payloadsOf(dataset: DatasetName): Payloads {
   // The id of a colour is already its name.
   if (!isImportedDataset(dataset)) return new Map();
   return new Map(
-    getLoadedDataset(dataset).items.flatMap(({ id, drafts: [first] }) =>
-      first === undefined ? [] : [[id, first.payload]],
+    getLoadedDataset(dataset).items.flatMap(({ id, drafts: [firstVersion] }) =>
+      firstVersion === undefined ? [] : [[id, firstVersion.payload]],
     ),
   );
 }
 
 function itemsOf(dataset: DatasetName) {
   const key = isImportedDataset(dataset) ? dataset.digest : dataset;
-  if (last?.key === key) return last;
+  if (cachedNames?.key === key) return cachedNames;
   const payloads = payloadsOf(dataset);
-  last = { key, payloads, names: new Map([...payloads].map(([id, { name }]) => [id, name])) };
-  return last;
+  cachedNames = { key, payloads, names: new Map([...payloads].map(([id, { name }]) => [id, name])) };
+  return cachedNames;
 }
 
 /** The names of a dataset's items by their id. Empty for loaded vectors that this thread does not have. */

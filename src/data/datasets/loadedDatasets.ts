@@ -37,8 +37,8 @@ function nameOf(id: string, text: string): string {
       .trim()
       .split(/[\r\n]/, 1)[0] ?? "";
   if (line === "") return id;
-  const letters = [...line];
-  return letters.length <= MAX_NAME_LENGTH ? line : `${letters.slice(0, MAX_NAME_LENGTH - 1).join("")}…`;
+  const characters = [...line];
+  return characters.length <= MAX_NAME_LENGTH ? line : `${characters.slice(0, MAX_NAME_LENGTH - 1).join("")}…`;
 }
 
 export function rowPayload(id: string, text: string): Extract<ItemPayload, { kind: "row" }> {
@@ -103,7 +103,7 @@ export function copyOfTable(data: ImportedDataset): LoadedTable {
 
 /** Frees the memory of all loaded vectors in this thread, except for the datasets in `names`. */
 export function unloadAllBut(names: Iterable<DatasetName>): void {
-  const needed = new Set<HashText>();
-  for (const name of names) if (isImportedDataset(name)) needed.add(name.digest);
-  for (const digest of [...datasetsByDigest.keys()]) if (!needed.has(digest)) datasetsByDigest.delete(digest);
+  const neededDigests = new Set<HashText>();
+  for (const name of names) if (isImportedDataset(name)) neededDigests.add(name.digest);
+  for (const digest of [...datasetsByDigest.keys()]) if (!neededDigests.has(digest)) datasetsByDigest.delete(digest);
 }

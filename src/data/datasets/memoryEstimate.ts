@@ -43,7 +43,7 @@ const INDEX_WARNING_BYTES = 64 * 1_024 * 1_024;
 
 type IndexSize = Pick<SearchIndexConfig, "m" | "replicas">;
 
-function padded(dimension: number): number {
+function padDimension(dimension: number): number {
   return Math.ceil(dimension / PADDING) * PADDING;
 }
 
@@ -52,7 +52,7 @@ function estimateGraphBytes(rows: number, dimension: number, m: number): number 
   const list = 2 * m + 1;
   const links = rows * (list + (m + 1) / (m - 1) + 1);
   const steps = Math.min(rows, UNDO_LOG_LENGTH) * m * (list + 2) * CHANGED_LIST_SHARE;
-  const numbers = SPARE_CAPACITY_FACTOR * (rows * padded(dimension) + links) + steps;
+  const numbers = SPARE_CAPACITY_FACTOR * (rows * padDimension(dimension) + links) + steps;
   return numbers * BYTES_PER_NUMBER + rows * BYTES_PER_INSERTION;
 }
 
@@ -64,34 +64,34 @@ export function estimateIndexBytes(
   index: IndexSize | undefined,
 ): number {
   if (index === undefined) return 0;
-  const indexed = index.replicas === "all" ? replicas : index.replicas.length;
-  return INDEX_THREADS * indexed * estimateGraphBytes(rows, dimension, index.m);
+  const indexedReplicas = index.replicas === "all" ? replicas : index.replicas.length;
+  return INDEX_THREADS * indexedReplicas * estimateGraphBytes(rows, dimension, index.m);
 }
 
 function estimateMatrixBytes(rows: number, dimension: number): number {
-  const numbers = rows * padded(dimension);
-  const isCoded = numbers >= QUANTIZE_MIN_VALUES && padded(dimension) >= QUANTIZE_MIN_DIMENSION;
+  const numbers = rows * padDimension(dimension);
+  const isCoded = numbers >= QUANTIZE_MIN_VALUES && padDimension(dimension) >= QUANTIZE_MIN_DIMENSION;
   return numbers * (isCoded ? BYTES_PER_NUMBER + BYTES_PER_CODE : BYTES_PER_NUMBER);
 }
 
 /** Estimated bytes for `rows` vectors in all threads: the page, the event loop and the replicas. */
 export function estimateMemoryBytes(rows: number, dimension: number, replicas: number, index?: IndexSize): number {
   const numbers = rows * dimension * BYTES_PER_NUMBER;
-  const each = rows * BYTES_PER_ROW;
-  const looking = rows * (BYTES_PER_PROBED_ROW + replicas * BYTES_PER_MIRRORED_ROW);
+  const bytesPerReplica = rows * BYTES_PER_ROW;
+  const observerBytes = rows * (BYTES_PER_PROBED_ROW + replicas * BYTES_PER_MIRRORED_ROW);
   return (
-    (2 + replicas) * (numbers + each) +
+    (2 + replicas) * (numbers + bytesPerReplica) +
     replicas * estimateMatrixBytes(rows, dimension) +
-    looking +
+    observerBytes +
     estimateIndexBytes(rows, dimension, replicas, index)
   );
 }
 
 /** A sentence about the memory that the approximate `index` needs; empty when that is little. */
 export function describeIndexMemory({ rows, dimension }: ImportedDataset, replicas: number, index: IndexSize): string {
-  const need = estimateIndexBytes(rows, dimension, replicas, index);
-  if (need <= INDEX_WARNING_BYTES) return "";
-  return `Indexing this many vectors takes about ${formatFileSize(need)}, because each index is held in two threads.`;
+  const neededBytes = estimateIndexBytes(rows, dimension, replicas, index);
+  if (neededBytes <= INDEX_WARNING_BYTES) return "";
+  return `Indexing this many vectors takes about ${formatFileSize(neededBytes)}, because each index is held in two threads.`;
 }
 
 /** True if the user should confirm the memory use before the cluster grows to this size. */

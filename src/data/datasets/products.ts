@@ -39,12 +39,12 @@ export function productsDataset(): DatasetContent {
   };
 }
 
-let shared: DatasetContent | undefined;
+let cachedDataset: DatasetContent | undefined;
 
 /** Builds the dataset on first use. All callers share one object and must not change it. */
 export function getSharedProductsDataset(): DatasetContent {
-  shared ??= productsDataset();
-  return shared;
+  cachedDataset ??= productsDataset();
+  return cachedDataset;
 }
 
 type Embedder = (payload: ProductPayload, position: number) => Float32Array | undefined;
@@ -52,8 +52,8 @@ type Embedder = (payload: ProductPayload, position: number) => Float32Array | un
 function createLexicalEmbedder(): Embedder {
   const memory: WordFeatureCache = new Map();
   return ({ name, description, category }) => {
-    const embedded = embedWeighted(weightedProductTexts(name, description, category), memory);
-    return embedded.ok ? embedded.vector : undefined;
+    const embeddingResult = embedWeighted(weightedProductTexts(name, description, category), memory);
+    return embeddingResult.ok ? embeddingResult.vector : undefined;
   };
 }
 
@@ -115,29 +115,30 @@ function readSection({ category, products }: CatalogueSection): Product[] {
 }
 
 function readProduct(line: string, category: string): Product {
-  const [name, description, price, improvement, picture, ...more] = line.split(" | ");
-  const complete = name !== undefined && description !== undefined && price !== undefined && improvement !== undefined;
-  const endsRight = picture !== undefined && more.length === 0;
-  assert(complete && endsRight && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
+  const [name, description, price, improvement, picture, ...extraFields] = line.split(" | ");
+  const hasAllFields =
+    name !== undefined && description !== undefined && price !== undefined && improvement !== undefined;
+  const endsRight = picture !== undefined && extraFields.length === 0;
+  assert(hasAllFields && endsRight && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
   const priceCents = Number(price.replace(".", ""));
   return { payload: { kind: "product", name, description, category, priceCents }, improvement, picture };
 }
 
 function productItem({ payload, improvement }: Product, position: number, embed: Embedder): DatasetItem {
   const percent = present(reductions[position % reductions.length], "a reduction");
-  const reduced = {
+  const discountedPayload = {
     ...payload,
     description: `${payload.description}. Now reduced by ${percent} %`,
     priceCents: roundToRetailPrice((payload.priceCents * (100 - percent)) / 100),
   };
-  const renewed = {
+  const nextEditionPayload = {
     ...payload,
     description: `${payload.description}. New: ${improvement}`,
     priceCents: roundToRetailPrice(payload.priceCents * 1.05),
   };
   return {
     id: idOf(position),
-    drafts: [payload, reduced, renewed].map((state) => draftOf(state, embed(state, position))),
+    drafts: [payload, discountedPayload, nextEditionPayload].map((state) => draftOf(state, embed(state, position))),
   };
 }
 

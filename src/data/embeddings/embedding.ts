@@ -6,13 +6,13 @@ export type EmbeddingResult =
 /** `sums` scaled to unit length in float32, exact to about 1e-7; undefined when all values are zero. */
 export function tryNormalize(sums: ArrayLike<number>): Float32Array | undefined {
   let squares = 0;
-  for (let at = 0; at < sums.length; at += 1) {
-    const value = sums[at] ?? 0;
+  for (let index = 0; index < sums.length; index += 1) {
+    const value = sums[index] ?? 0;
     squares += value * value;
   }
   if (!(squares > 0)) return undefined;
   const length = Math.sqrt(squares);
   const vector = new Float32Array(sums.length);
-  for (let at = 0; at < sums.length; at += 1) vector[at] = (sums[at] ?? 0) / length;
+  for (let index = 0; index < sums.length; index += 1) vector[index] = (sums[index] ?? 0) / length;
   return vector;
 }

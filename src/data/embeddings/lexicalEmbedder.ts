@@ -108,10 +108,10 @@ export function sumLexicalFeatures(
 
 function featuresOf(word: string, dimension: number): Int16Array {
   const features = [feature(textHash(word, wordSalt), dimension)];
-  const marked = `<${word}>`;
-  for (let start = 0; start < marked.length; start += 1) {
-    for (let size = shortestGram; size <= longestGram && start + size <= marked.length; size += 1) {
-      features.push(feature(textHash(marked, gramSalt, start, start + size), dimension));
+  const delimitedWord = `<${word}>`;
+  for (let start = 0; start < delimitedWord.length; start += 1) {
+    for (let size = shortestGram; size <= longestGram && start + size <= delimitedWord.length; size += 1) {
+      features.push(feature(textHash(delimitedWord, gramSalt, start, start + size), dimension));
     }
   }
   return Int16Array.from(features);
@@ -119,16 +119,16 @@ function featuresOf(word: string, dimension: number): Int16Array {
 
 /** A feature of a word from its hash: the remainder gives the position in the vector, the highest bit the sign. */
 function feature(hash: number, dimension: number): number {
-  const place = hash % dimension;
-  return hash >= 0x8000_0000 ? ~place : place;
+  const component = hash % dimension;
+  return hash >= 0x8000_0000 ? ~component : component;
 }
 
 function addFeatures(sums: Float64Array, features: Int16Array, times: number): void {
   let weight = wordWeight * times;
-  for (let at = 0; at < features.length; at += 1) {
-    const signed = features[at] ?? 0;
-    const place = signed < 0 ? ~signed : signed;
-    sums[place] = (sums[place] ?? 0) + (signed < 0 ? -weight : weight);
+  for (let index = 0; index < features.length; index += 1) {
+    const signedComponent = features[index] ?? 0;
+    const component = signedComponent < 0 ? ~signedComponent : signedComponent;
+    sums[component] = (sums[component] ?? 0) + (signedComponent < 0 ? -weight : weight);
     weight = gramWeight * times;
   }
 }

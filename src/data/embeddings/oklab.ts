@@ -39,10 +39,10 @@ export function oklabToRgb(colour: Oklab): readonly [red: number, green: number,
 }
 
 /** The distance of two colours in OKLab: 0.02 is just visible side by side, black and white are 1 apart. */
-export function oklabDistance(one: Oklab, other: Oklab): number {
-  const lightness = one.lightness - other.lightness;
-  const a = one.a - other.a;
-  const b = one.b - other.b;
+export function oklabDistance(colour: Oklab, otherColour: Oklab): number {
+  const lightness = colour.lightness - otherColour.lightness;
+  const a = colour.a - otherColour.a;
+  const b = colour.b - otherColour.b;
   return Math.sqrt(lightness * lightness + a * a + b * b);
 }
 

@@ -5,7 +5,7 @@ export function escapeMarkdown(text: string): string {
 
 /** Shows `text` as inline code, whatever backticks it contains. Not for table cells, where a "|" would end the cell. */
 export function formatMarkdownCode(text: string): string {
-  const longestRun = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
+  const longestRun = (text.match(/`+/g) ?? []).reduce((longest, run) => Math.max(longest, run.length), 0);
   const fence = "`".repeat(longestRun + 1);
   const padding = longestRun === 0 ? "" : " ";
   return `${fence}${padding}${text.replace(/[\r\n]+/g, " ")}${padding}${fence}`;
@@ -13,7 +13,7 @@ export function formatMarkdownCode(text: string): string {
 
 /** Markdown that stays inside its cell: on one line, and with every "|" escaped once. */
 function confineToCell(markdown: string): string {
-  return markdown.replace(/[\r\n]+/g, " ").replace(/\\.|\|/g, (found) => (found === "|" ? "\\|" : found));
+  return markdown.replace(/[\r\n]+/g, " ").replace(/\\.|\|/g, (match) => (match === "|" ? "\\|" : match));
 }
 
 /**

@@ -23,25 +23,26 @@ export async function readDataFile(
   { wanted, ...choices }: VectorReadOptions & DataFileOptions,
 ): Promise<DataFileResult> {
   if (isSavedVectorFile(bytes)) return readSavedVectors(name, bytes, choices.onProgress);
-  const now = await readTable(name, bytes, choices);
-  if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
-  let found = now;
+  const currentResult = await readTable(name, bytes, choices);
+  if (wanted === undefined || (currentResult.ok && currentResult.table.data.digest === wanted)) return currentResult;
+  let result = currentResult;
   for (const rules of listLegacyRules(choices)) {
-    const before = await readTable(name, bytes, { ...choices, ...rules });
-    if (before.ok && before.table.data.digest === wanted) return before;
-    if (before.ok && !found.ok) found = before;
+    const legacyResult = await readTable(name, bytes, { ...choices, ...rules });
+    if (legacyResult.ok && legacyResult.table.data.digest === wanted) return legacyResult;
+    if (legacyResult.ok && !result.ok) result = legacyResult;
   }
-  return found;
+  return result;
 }
 
 async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOptions): Promise<DataFileResult> {
-  const read = await readVectors(name, bytes, choices);
-  if (!read.ok) return { ok: false, problem: { ...read.problem, message: formatReadProblem(read.problem) } };
-  const { ids, texts, vectors: found, dimension, norms } = read.table;
+  const readResult = await readVectors(name, bytes, choices);
+  if (!readResult.ok)
+    return { ok: false, problem: { ...readResult.problem, message: formatReadProblem(readResult.problem) } };
+  const { ids, texts, vectors: rawVectors, dimension, norms } = readResult.table;
   const vectors =
-    found.buffer instanceof ArrayBuffer
-      ? new Float32Array(found.buffer, found.byteOffset, found.length)
-      : found.slice();
+    rawVectors.buffer instanceof ArrayBuffer
+      ? new Float32Array(rawVectors.buffer, rawVectors.byteOffset, rawVectors.length)
+      : rawVectors.slice();
   const content = { ids, texts, vectors };
   const data: ImportedDataset = {
     file: baseName(name),
@@ -52,7 +53,7 @@ async function readTable(name: string, bytes: Uint8Array, choices: VectorReadOpt
     dimension,
     ...choicesIn(choices),
   };
-  const { taken, columns, notes, doubt } = read;
+  const { taken, columns, notes, doubt } = readResult;
   return {
     ok: true,
     table: { data, ...content },

@@ -1,9 +1,9 @@
 import type { FileChoices } from "../../model/protocol/dataset.ts";
 
 /** The import options without undefined fields, so that equal options serialise identically. */
-export function choicesIn(facts: FileChoices): FileChoices {
-  const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = facts;
-  const { textColumn, embedder, queryEmbedder } = facts;
+export function choicesIn(source: FileChoices): FileChoices {
+  const { idColumn, vectorColumns, separator, encoding, sample, leavesOutNonFinite } = source;
+  const { textColumn, embedder, queryEmbedder } = source;
   return {
     ...(idColumn === undefined ? {} : { idColumn }),
     ...(vectorColumns === undefined ? {} : { vectorColumns }),

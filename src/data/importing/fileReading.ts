@@ -47,12 +47,12 @@ export type ReadFileInWorker = (
   file: Blob,
   name: string,
   choices: DataFileOptions,
-  onProgress: (share: number) => void,
+  onProgress: (progress: number) => void,
 ) => FileReading;
 
-/** The result for a file that could not be read, with a sentence about the reason `why`. */
-export function unreadableFileResult(name: string, why: unknown): DataFileResult {
-  const message = `${name} cannot be read: ${errorMessage(why)}`;
+/** The result for a file that could not be read, with a sentence about the reason `cause`. */
+export function unreadableFileResult(name: string, cause: unknown): DataFileResult {
+  const message = `${name} cannot be read: ${errorMessage(cause)}`;
   return { ok: false, problem: { message } };
 }
 

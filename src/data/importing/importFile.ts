@@ -24,9 +24,9 @@ function findRequestedContent(options: ImportOptions): DataFileOptions["content"
 async function readTextFile(name: string, bytes: Uint8Array, options: ImportOptions): Promise<ImportResult> {
   const { idColumn, separator, encoding, queries, onProgress } = options;
   const choices = { idColumn, separator, encoding, sample: queries ? undefined : options.sample };
-  const read = await readTexts(name, bytes, { ...choices, textColumn: options.textColumn, queries, onProgress });
-  if (!read.ok) return read;
-  const { ok, textColumn, ...table } = read;
+  const readResult = await readTexts(name, bytes, { ...choices, textColumn: options.textColumn, queries, onProgress });
+  if (!readResult.ok) return readResult;
+  const { ok, textColumn, ...table } = readResult;
   const file = { file: baseName(name), bytes: bytes.length, fileDigest: digestOfBytes(bytes) };
   return { ok, textFile: { ...table, source: { ...file, ...choicesIn({ ...choices, textColumn }) } } };
 }
@@ -37,13 +37,13 @@ function readSavedFile(
   bytes: Uint8Array,
   { content, embedder, onProgress }: ImportOptions,
 ): ImportResult {
-  const read = readSavedVectors(name, bytes, onProgress);
-  if (!read.ok || content === "vectors") return read;
-  const isOther = embedder !== undefined && embedder !== read.table.data.queryEmbedder;
-  if (!isOther && content !== "texts") return read;
-  const empty = read.table.texts.findIndex((text) => !hasWords(text));
+  const readResult = readSavedVectors(name, bytes, onProgress);
+  if (!readResult.ok || content === "vectors") return readResult;
+  const isOther = embedder !== undefined && embedder !== readResult.table.data.queryEmbedder;
+  if (!isOther && content !== "texts") return readResult;
+  const empty = readResult.table.texts.findIndex((text) => !hasWords(text));
   if (empty >= 0) return { ok: false, problem: { message: `Row ${empty + 1} has no text to embed: remove that row.` } };
-  return { ok: true, textFile: toTextFile(read.table) };
+  return { ok: true, textFile: toTextFile(readResult.table) };
 }
 
 /** Unless the options decide, a file with an embedding is read as vectors. If the embedding is damaged, it is refused. */

@@ -30,9 +30,9 @@ export function nameSavedFile(file: string): string {
 /** Writes an integer and an exponent, because integers print much faster than fractions. */
 function formatFloat32(value: number): string {
   if (value === 0) return Object.is(value, -0) ? "-0.0" : "0";
-  let [scaled, exponent] = [value, 0];
-  for (; Math.abs(scaled) < MIN_MANTISSA; exponent += 1) scaled *= 10;
-  return `${Math.round(scaled)}e-${exponent}`;
+  let [mantissa, exponent] = [value, 0];
+  for (; Math.abs(mantissa) < MIN_MANTISSA; exponent += 1) mantissa *= 10;
+  return `${Math.round(mantissa)}e-${exponent}`;
 }
 
 export function saveWithVectors({ data, ids, texts, vectors }: LoadedTable): { name: string; blob: Blob } {
@@ -42,8 +42,8 @@ export function saveWithVectors({ data, ids, texts, vectors }: LoadedTable): { n
     return `${fields.slice(0, -1)},"embedding":[${numbers.join(",")}]}\n`;
   };
   const parts: Blob[] = [];
-  for (let first = 0; first < ids.length; first += ROWS_PER_PART)
-    parts.push(new Blob(ids.slice(first, first + ROWS_PER_PART).map((_, at) => formatRow(first + at))));
+  for (let startRow = 0; startRow < ids.length; startRow += ROWS_PER_PART)
+    parts.push(new Blob(ids.slice(startRow, startRow + ROWS_PER_PART).map((_, index) => formatRow(startRow + index))));
   return { name: nameSavedFile(data.file), blob: new Blob(parts, { type: "application/jsonl" }) };
 }
 
@@ -78,16 +78,16 @@ function parseRow(line: string): SavedRow | string {
   return { embedder, id, text, vector, norm };
 }
 
-function findConflict(row: SavedRow, earlier: ReadonlyMap<string, SavedRow>): string | undefined {
-  const [first = row] = earlier.values();
-  const dimension = first.embedder === null ? first.vector.length : EMBEDDERS[first.embedder].dimension;
-  if (row.embedder !== first.embedder) return "names another embedder than the first line";
+function findConflict(row: SavedRow, earlierRows: ReadonlyMap<string, SavedRow>): string | undefined {
+  const [firstRow = row] = earlierRows.values();
+  const dimension = firstRow.embedder === null ? firstRow.vector.length : EMBEDDERS[firstRow.embedder].dimension;
+  if (row.embedder !== firstRow.embedder) return "names another embedder than the first line";
   if (row.vector.length !== dimension) return `has ${row.vector.length} numbers instead of ${dimension}`;
-  if (earlier.size >= rowsThatFit(dimension)) return `exceeds the limit of ${rowsThatFit(dimension)} rows`;
-  return earlier.has(row.id) ? "repeats an earlier id" : undefined;
+  if (earlierRows.size >= rowsThatFit(dimension)) return `exceeds the limit of ${rowsThatFit(dimension)} rows`;
+  return earlierRows.has(row.id) ? "repeats an earlier id" : undefined;
 }
 
-function parseRows(bytes: Uint8Array, onProgress?: (share: number) => void): readonly SavedRow[] | string {
+function parseRows(bytes: Uint8Array, onProgress?: (progress: number) => void): readonly SavedRow[] | string {
   const rows = new Map<string, SavedRow>();
   const decoder = new TextDecoder();
   for (let start = 0, lineNumber = 1; start < bytes.length; lineNumber += 1) {
@@ -109,7 +109,7 @@ function parseRows(bytes: Uint8Array, onProgress?: (share: number) => void): rea
 export function readSavedVectors(
   name: string,
   bytes: Uint8Array,
-  onProgress?: (share: number) => void,
+  onProgress?: (progress: number) => void,
 ): DataFileResult {
   const rows = parseRows(bytes, onProgress);
   if (typeof rows === "string")
@@ -117,7 +117,7 @@ export function readSavedVectors(
   const dimension = rows[0]?.vector.length ?? 0;
   const queryEmbedder = rows[0]?.embedder ?? undefined;
   const vectors = new Float32Array(rows.length * dimension);
-  for (const [at, { vector }] of rows.entries()) vectors.set(vector, at * dimension);
+  for (const [index, { vector }] of rows.entries()) vectors.set(vector, index * dimension);
   const content = { ids: rows.map(({ id }) => id), texts: rows.map(({ text }) => text), vectors };
   const data = {
     file: baseName(name),

@@ -164,6 +164,6 @@ const lessons = new Map(Object.entries(files));
 
 /** Returns the unvalidated JSON of a lesson or follow-up, or undefined for an unknown name. */
 export function findLessonFile(name: string): unknown {
-  const [chapter, secondRun] = lessons.get(name.replace(/^again\//, "")) ?? [];
-  return name.startsWith("again/") ? secondRun : chapter;
+  const [lesson, secondRun] = lessons.get(name.replace(/^again\//, "")) ?? [];
+  return name.startsWith("again/") ? secondRun : lesson;
 }

@@ -19,6 +19,6 @@ export const RETIRED_QUESTIONS: readonly RetiredQuestion[] = [
 /** True if one of a completed lesson's guesses, which are saved as text, answers a retired question. */
 export function hasRetiredGuess(name: string, guesses: readonly string[]): boolean {
   return RETIRED_QUESTIONS.some(
-    ({ lesson, choices }) => lesson === name && choices.some((say) => guesses.includes(say)),
+    ({ lesson, choices }) => lesson === name && choices.some((choiceText) => guesses.includes(choiceText)),
   );
 }

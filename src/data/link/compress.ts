@@ -36,8 +36,8 @@ export function compressText(text: string): Uint8Array {
   return deflateSync(new TextEncoder().encode(text), { level: 9, mem: 8, dictionary });
 }
 
-/** The text in compressed bytes; "oversized" when it is longer than `bound` bytes, undefined when they are damaged. */
-export function decompressText(bytes: Uint8Array, bound: number): string | "oversized" | undefined {
+/** The text in compressed bytes; "oversized" when it is longer than `maxBytes` bytes, undefined when they are damaged. */
+export function decompressText(bytes: Uint8Array, maxBytes: number): string | "oversized" | undefined {
   const portions: Uint8Array[] = [];
   let length = 0;
   const inflate = new Inflate({ dictionary }, (portion) => {
@@ -45,9 +45,9 @@ export function decompressText(bytes: Uint8Array, bound: number): string | "over
     length += portion.length;
   });
   try {
-    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-      inflate.push(bytes.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= bytes.length);
-      if (length > bound) return "oversized";
+    for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
+      inflate.push(bytes.subarray(offset, offset + CHUNK_BYTES), offset + CHUNK_BYTES >= bytes.length);
+      if (length > maxBytes) return "oversized";
     }
     return new TextDecoder("utf-8", { fatal: true }).decode(concatBytes(portions));
   } catch {

@@ -25,9 +25,9 @@ export function toCommitMark({ at, commands, events, hash }: RunProgress, isPlay
 
 /** Returns the reason to show to the lecturer, or undefined if phones can replay the run. */
 export function whyPhonesCannotFollow(config: RunConfig, events: number): string | undefined {
-  const gap = findFeatureGap("phoneRuns", config);
-  if (gap !== undefined)
-    return gap.cause === "sharded" ? "this cluster is sharded" : "they cannot simulate this cluster";
+  const featureGap = findFeatureGap("phoneRuns", config);
+  if (featureGap !== undefined)
+    return featureGap.cause === "sharded" ? "this cluster is sharded" : "they cannot simulate this cluster";
   if (isImportedDataset(config.workload.dataset)) return "they do not have the imported vectors";
   return events > MAX_FOLLOWED_EVENTS ? "this run is too long for them to simulate" : undefined;
 }

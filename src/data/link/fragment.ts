@@ -16,17 +16,19 @@ const FILLER = "A";
  * address. Only texts whose length is a multiple of four can end in those, and there one more letter changes no byte.
  */
 export function encodeBase64Url(bytes: Uint8Array): string {
-  let letters = "";
-  for (const byte of bytes) letters += String.fromCharCode(byte);
-  const text = btoa(letters).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  let binaryText = "";
+  for (const byte of bytes) binaryText += String.fromCharCode(byte);
+  const text = btoa(binaryText).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   return /[-_]$/.test(text) ? text + FILLER : text;
 }
 
 /** The bytes of a base64url text; undefined when it contains other characters. */
 export function decodeBase64Url(text: string): Uint8Array | undefined {
   if (!/^[A-Za-z0-9_-]*$/.test(text)) return undefined;
-  const whole = text.length % 4 === 1 ? text.slice(0, -1) : text;
-  return Uint8Array.from(atob(whole.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+  const usableText = text.length % 4 === 1 ? text.slice(0, -1) : text;
+  return Uint8Array.from(atob(usableText.replaceAll("-", "+").replaceAll("_", "/")), (character) =>
+    character.charCodeAt(0),
+  );
 }
 
 /** What a link holds. The name starts its fragment. */
@@ -69,16 +71,16 @@ export function packFragment(name: LinkName, text: string): string {
   return `${name}=${LINK_VERSION}.${encodeBase64Url(concatBytes([createHeader(body), body]))}`;
 }
 
-function verifyBody(whole: Uint8Array): Uint8Array | FragmentProblem {
-  if (whole.length < HEADER_BYTES)
+function verifyBody(packet: Uint8Array): Uint8Array | FragmentProblem {
+  if (packet.length < HEADER_BYTES)
     return failed("truncated", "The link is incomplete. Copy the whole link and try again.");
-  const length = new DataView(whole.buffer).getUint32(0);
-  const body = whole.subarray(HEADER_BYTES);
+  const length = new DataView(packet.buffer).getUint32(0);
+  const body = packet.subarray(HEADER_BYTES);
   if (body.length < length && length < MAX_LINK_LENGTH) {
     return failed("truncated", `The link is incomplete: it has only ${body.length} of ${length} bytes.`);
   }
-  const isWhole = createHeader(body).every((byte, at) => byte === whole[at]);
-  return isWhole ? body : failed("damaged", "The link is damaged: its checksum does not match.");
+  const isIntact = createHeader(body).every((byte, index) => byte === packet[index]);
+  return isIntact ? body : failed("damaged", "The link is damaged: its checksum does not match.");
 }
 
 /** The text in a fragment (without "#"), or the problem. */
@@ -86,16 +88,16 @@ export function unpackFragment(name: LinkName, fragment: string): string | Fragm
   if (!fragment.startsWith(`${name}=`))
     return failed("none", `The address does not contain a ${name} that Replicascope recognizes.`);
   if (fragment.length > MAX_LINK_LENGTH) return failed("oversized", `The link is too long for one ${name}.`);
-  const [, version, letters = ""] = /^\w+=(\d{1,6})\.(.*)$/s.exec(fragment) ?? [];
+  const [, version, base64 = ""] = /^\w+=(\d{1,6})\.(.*)$/s.exec(fragment) ?? [];
   if (version === undefined) return failed("damaged", "The link is damaged: its header is invalid.");
   if (Number(version) > LINK_VERSION) {
     return failed("newer", `The link was made by a newer Replicascope (link format ${version}).`);
   }
-  const whole = decodeBase64Url(letters);
-  if (whole === undefined || Number(version) !== LINK_VERSION) {
+  const packet = decodeBase64Url(base64);
+  if (packet === undefined || Number(version) !== LINK_VERSION) {
     return failed("damaged", "The link is damaged: it contains invalid characters.");
   }
-  const body = verifyBody(whole);
+  const body = verifyBody(packet);
   if (!(body instanceof Uint8Array)) return body;
   const text = decompressText(body, MAX_DOCUMENT_BYTES);
   if (text === undefined) return failed("damaged", "The link is damaged: it cannot be unpacked.");

@@ -12,7 +12,7 @@ const FIRST_MODEL_WITH_SCRIPT_MARKS = 4;
  * embedded differently.
  */
 function commandSignatures(inputs: RunInputs): readonly string[] {
-  const commands = clearScriptMarks(inputs).commands.map(({ starts: _, ends: __, ...timed }) => timed);
+  const commands = clearScriptMarks(inputs).commands.map(({ starts: _, ends: __, ...timedCommand }) => timedCommand);
   const actions = commandsToActions(commands, inputs.config);
   return commands.map(({ at, command }, position) => {
     if (command.kind === "search") return `${at} search ${command.client}`;
@@ -26,15 +26,15 @@ export function markLegacyScript(inputs: RunInputs, lesson: string | undefined):
   if (lesson === undefined || inputs.modelVersion >= FIRST_MODEL_WITH_SCRIPT_MARKS) return inputs;
   // The document was upgraded before, and then saved again.
   if (inputs.commands.some(({ script }) => script === true)) return inputs;
-  const found = loadBuiltInScenario(lesson, inputs.config.seed);
-  if (!found.ok) return inputs;
-  const unmatched = [...commandSignatures(found.value.inputs)];
+  const builtIn = loadBuiltInScenario(lesson, inputs.config.seed);
+  if (!builtIn.ok) return inputs;
+  const unmatchedSignatures = [...commandSignatures(builtIn.value.inputs)];
   const texts = commandSignatures(inputs);
-  const commands = inputs.commands.map((timed, position) => {
-    const place = unmatched.indexOf(texts[position] ?? "");
-    if (place < 0) return timed;
-    unmatched.splice(place, 1);
-    return { ...timed, script: true as const };
+  const commands = inputs.commands.map((timedCommand, position) => {
+    const matchIndex = unmatchedSignatures.indexOf(texts[position] ?? "");
+    if (matchIndex < 0) return timedCommand;
+    unmatchedSignatures.splice(matchIndex, 1);
+    return { ...timedCommand, script: true as const };
   });
   return { ...inputs, commands };
 }

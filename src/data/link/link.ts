@@ -8,8 +8,8 @@ export const LINK_PREFIX = "run=";
 /** The last sentence of every message about a broken link. It says what the page shows instead. */
 const FALLBACK_NOTICE = "The default run is open instead. Your saved runs are unchanged.";
 
-function failed(fault: LinkErrorKind, what: string): LinkResult {
-  return { ok: false, fault, problem: `${what} ${FALLBACK_NOTICE}` };
+function failed(fault: LinkErrorKind, detail: string): LinkResult {
+  return { ok: false, fault, problem: `${detail} ${FALLBACK_NOTICE}` };
 }
 
 /** The fragment of a link, without "#", for the JSON text of a document. */
@@ -26,6 +26,8 @@ export function linkFragment(content: RunContent): string {
 export function readLink(fragment: string): LinkResult {
   const text = unpackFragment("run", fragment);
   if (typeof text !== "string") return failed(text.fault, text.problem);
-  const read = parseRunDocument(text);
-  return read.ok || read.fault === "data" ? read : failed(read.fault, `The link cannot be opened. ${read.problem}`);
+  const parsed = parseRunDocument(text);
+  return parsed.ok || parsed.fault === "data"
+    ? parsed
+    : failed(parsed.fault, `The link cannot be opened. ${parsed.problem}`);
 }

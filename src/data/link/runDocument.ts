@@ -114,16 +114,16 @@ function configText(inputs: RunInputs): string {
 }
 
 function commonPrefixLength(a: RunInputs, b: RunInputs): number {
-  const [left, right] = [commandsToActions(a.commands, a.config), commandsToActions(b.commands, b.config)];
-  const differs = left.findIndex((one, at) => JSON.stringify(one) !== JSON.stringify(right[at]));
-  return differs < 0 ? left.length : differs;
+  const [leftActions, right] = [commandsToActions(a.commands, a.config), commandsToActions(b.commands, b.config)];
+  const differs = leftActions.findIndex((action, index) => JSON.stringify(action) !== JSON.stringify(right[index]));
+  return differs < 0 ? leftActions.length : differs;
 }
 
-function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, open: RunInputs): BranchDocument {
-  const left = { name, at: serializeDuration(at), modeSwitch };
-  if (configText(inputs) !== configText(open)) return { ...left, run: runToScenario(inputs, { at, speed: 1 }) };
-  const shares = commonPrefixLength(open, inputs);
-  return { ...left, shares, actions: commandsToActions(inputs.commands.slice(shares), inputs.config) };
+function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, openInputs: RunInputs): BranchDocument {
+  const header = { name, at: serializeDuration(at), modeSwitch };
+  if (configText(inputs) !== configText(openInputs)) return { ...header, run: runToScenario(inputs, { at, speed: 1 }) };
+  const shares = commonPrefixLength(openInputs, inputs);
+  return { ...header, shares, actions: commandsToActions(inputs.commands.slice(shares), inputs.config) };
 }
 
 function sceneDocument({ at, step, guesses }: SavedLessonProgress): NonNullable<LinkDocument["scene"]> {
@@ -135,9 +135,9 @@ function decodeScene({ guesses, ...scene }: NonNullable<LinkDocument["scene"]>):
 }
 
 function decodeParentLesson({ lesson, scene, choiceOrder }: NonNullable<LinkDocument["within"]>): RunContent["within"] {
-  const saved = decodeScene(scene);
-  const guesses = choiceOrder === undefined ? upgradeGuesses(lesson, saved.guesses) : saved.guesses;
-  return { lesson, scene: { ...saved, guesses } };
+  const savedProgress = decodeScene(scene);
+  const guesses = choiceOrder === undefined ? upgradeGuesses(lesson, savedProgress.guesses) : savedProgress.guesses;
+  return { lesson, scene: { ...savedProgress, guesses } };
 }
 
 function puzzleDocument(puzzle: Puzzle): z.infer<typeof savedPuzzle> {
@@ -145,16 +145,16 @@ function puzzleDocument(puzzle: Puzzle): z.infer<typeof savedPuzzle> {
   return { ...puzzleToFile(puzzle), from: serializeDuration(from), until: serializeDuration(until), friend };
 }
 
-function decodePuzzle(kept: z.infer<typeof savedPuzzle>): Puzzle | undefined {
-  const puzzle = puzzleFromFile(kept, parseDuration(kept.from), parseDuration(kept.until));
-  return puzzle && { ...puzzle, friend: kept.friend };
+function decodePuzzle(savedFields: z.infer<typeof savedPuzzle>): Puzzle | undefined {
+  const puzzle = puzzleFromFile(savedFields, parseDuration(savedFields.from), parseDuration(savedFields.until));
+  return puzzle && { ...puzzle, friend: savedFields.friend };
 }
 
 /** The JSON text of the document for `content`, as a link or an autosave contains it. */
 export function serializeRunDocument(content: RunContent): string {
   const { inputs, place, speed, playing, lesson, panel, picture, neighbours, branch: name, branches } = content;
   const { reached, chapter, scene, within, puzzle } = content;
-  const whole: LinkDocument = {
+  const fullDocument: LinkDocument = {
     version: DOCUMENT_VERSION,
     model: inputs.modelVersion,
     run: {
@@ -173,40 +173,43 @@ export function serializeRunDocument(content: RunContent): string {
     neighbours,
     branch: name,
     modeSwitch: content.modeSwitch,
-    branches: branches.length === 0 ? undefined : branches.map((kept) => branchDocument(kept, inputs)),
+    branches: branches.length === 0 ? undefined : branches.map((entry) => branchDocument(entry, inputs)),
     scene: scene && sceneDocument(scene),
     within: within && { lesson: within.lesson, scene: sceneDocument(within.scene), choiceOrder: CHOICE_ORDER },
     puzzle: puzzle && puzzleDocument(puzzle),
   };
   // JSON.stringify omits undefined properties.
-  return JSON.stringify(whole);
+  return JSON.stringify(fullDocument);
 }
 
 /** True when writing and reading this content gives exactly the same run. */
 export function roundTripsExactly({ inputs, place, speed }: RunContent): boolean {
-  const back = scenarioToInputs(runToScenario(inputs, { at: place.at, speed }));
-  return back.ok && inputsDigest(back.value) === inputsDigest(inputs);
+  const roundTrip = scenarioToInputs(runToScenario(inputs, { at: place.at, speed }));
+  return roundTrip.ok && inputsDigest(roundTrip.value) === inputsDigest(inputs);
 }
 
 /** The inputs of a document's scenario, which lists every command by itself: repeated actions are refused. */
 function decodeRun(file: ScenarioFile, { model, lesson }: LinkDocument): ScenarioResult<RunInputs> {
-  const repeated = (file.actions ?? []).findIndex(({ every, for: lasts }) => (every ?? lasts) !== undefined);
-  if (repeated >= 0) return { ok: false, problem: `actions[${repeated}]: must happen once` };
-  const checked = checkScenarioSemantics(file, eraOfModel(model));
-  const made = checked.ok ? scenarioToInputs(checked.value) : checked;
-  if (!made.ok) return made;
-  const { config, commands } = made.value;
+  const repeatedIndex = (file.actions ?? []).findIndex(({ every, for: duration }) => (every ?? duration) !== undefined);
+  if (repeatedIndex >= 0) return { ok: false, problem: `actions[${repeatedIndex}]: must happen once` };
+  const checkedScenario = checkScenarioSemantics(file, eraOfModel(model));
+  const inputsResult = checkedScenario.ok ? scenarioToInputs(checkedScenario.value) : checkedScenario;
+  if (!inputsResult.ok) return inputsResult;
+  const { config, commands } = inputsResult.value;
   return { ok: true, value: markLegacyScript({ modelVersion: model, config, commands }, lesson) };
 }
 
-function decodeBranch(kept: BranchDocument, found: LinkDocument): ScenarioResult<SavedBranch> {
-  const { name, at, shares = 0, actions = [] } = kept;
-  const { run } = found;
-  const file = kept.run ?? { ...run, actions: [...(run.actions ?? []).slice(0, shares), ...actions] };
-  const made = decodeRun(file, found);
-  return made.ok
-    ? { ok: true, value: { name, at: parseDuration(at), inputs: made.value, ...decodeModeSwitch(kept.modeSwitch) } }
-    : made;
+function decodeBranch(entry: BranchDocument, source: LinkDocument): ScenarioResult<SavedBranch> {
+  const { name, at, shares = 0, actions = [] } = entry;
+  const { run } = source;
+  const file = entry.run ?? { ...run, actions: [...(run.actions ?? []).slice(0, shares), ...actions] };
+  const inputsResult = decodeRun(file, source);
+  return inputsResult.ok
+    ? {
+        ok: true,
+        value: { name, at: parseDuration(at), inputs: inputsResult.value, ...decodeModeSwitch(entry.modeSwitch) },
+      }
+    : inputsResult;
 }
 
 function newerVersionError(json: unknown): string | undefined {
@@ -219,39 +222,39 @@ function newerVersionError(json: unknown): string | undefined {
   return `It was made by a newer Replicascope (model ${model}; this is ${MODEL_VERSION}), so this version cannot replay it.`;
 }
 
-function decodeContent(found: LinkDocument): LinkResult {
-  const inputs = decodeRun(found.run, found);
+function decodeContent(source: LinkDocument): LinkResult {
+  const inputs = decodeRun(source.run, source);
   if (!inputs.ok) return toLinkError(inputs);
-  const puzzle = found.puzzle && decodePuzzle(found.puzzle);
+  const puzzle = source.puzzle && decodePuzzle(source.puzzle);
   if (puzzle !== undefined && (puzzle.goal.length === 0 || puzzle.until <= puzzle.from))
     return { ok: false, fault: "damaged", problem: "Its puzzle has no goal, or no time to reach it." };
   const branches: SavedBranch[] = [];
-  for (const kept of (found.branches ?? []).slice(-MAX_BRANCHES)) {
-    const made = decodeBranch(kept, found);
-    if (!made.ok) return toLinkError(made);
-    branches.push(made.value);
+  for (const entry of (source.branches ?? []).slice(-MAX_BRANCHES)) {
+    const branchResult = decodeBranch(entry, source);
+    if (!branchResult.ok) return toLinkError(branchResult);
+    branches.push(branchResult.value);
   }
-  const { events, hash, speed, playing = false, lesson, panel, picture, neighbours, reached, scene, within } = found;
-  const chapter = decodeLesson(found.run);
-  const at = found.run.view?.at;
-  const place = { at: at === undefined ? micros(0) : parseDuration(at), events, hash };
+  const { events, hash, speed, playing = false, lesson, panel, picture, neighbours, reached, scene, within } = source;
+  const definition = decodeLesson(source.run);
+  const timeText = source.run.view?.at;
+  const position = { at: timeText === undefined ? micros(0) : parseDuration(timeText), events, hash };
   return {
     ok: true,
     content: {
       inputs: inputs.value,
-      place,
+      place: position,
       ...(reached === undefined ? {} : { reached: parseDuration(reached) }),
       speed,
       playing,
       lesson,
       panel,
       picture,
-      ...(found.selected === undefined ? {} : { selected: found.selected }),
+      ...(source.selected === undefined ? {} : { selected: source.selected }),
       ...(neighbours === undefined ? {} : { neighbours }),
-      branch: found.branch,
-      ...decodeModeSwitch(found.modeSwitch),
+      branch: source.branch,
+      ...decodeModeSwitch(source.modeSwitch),
       branches,
-      ...(chapter === undefined ? {} : { chapter }),
+      ...(definition === undefined ? {} : { chapter: definition }),
       ...(scene === undefined ? {} : { scene: decodeScene(scene) }),
       ...(within === undefined ? {} : { within: decodeParentLesson(within) }),
       ...(puzzle === undefined ? {} : { puzzle }),
@@ -267,9 +270,9 @@ export function parseRunDocument(text: string): LinkResult {
   } catch {
     return { ok: false, fault: "damaged", problem: "Its contents cannot be read." };
   }
-  const newer = newerVersionError(json);
-  if (newer !== undefined) return { ok: false, fault: "newer", problem: newer };
-  const checked = document.safeParse(json, { reportInput: false });
-  if (!checked.success) return invalidRun(formatScenarioProblem(problemFromZodIssues(json, checked.error.issues)));
-  return decodeContent(checked.data);
+  const versionError = newerVersionError(json);
+  if (versionError !== undefined) return { ok: false, fault: "newer", problem: versionError };
+  const parsed = document.safeParse(json, { reportInput: false });
+  if (!parsed.success) return invalidRun(formatScenarioProblem(problemFromZodIssues(json, parsed.error.issues)));
+  return decodeContent(parsed.data);
 }

@@ -25,8 +25,8 @@ export const modeSwitchSchema = strictRecord({
   replayed: z.optional(result),
 });
 
-export function decodeModeSwitch(saved: z.infer<typeof modeSwitchSchema> | undefined): {
+export function decodeModeSwitch(savedSwitch: z.infer<typeof modeSwitchSchema> | undefined): {
   readonly modeSwitch?: ModeSwitch;
 } {
-  return saved === undefined ? {} : { modeSwitch: { ...saved, at: micros(saved.at) } };
+  return savedSwitch === undefined ? {} : { modeSwitch: { ...savedSwitch, at: micros(savedSwitch.at) } };
 }

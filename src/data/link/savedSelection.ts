@@ -11,7 +11,7 @@ const ordinal = integerWithin(1, MAX_REPLICAS);
 // These times are in microseconds.
 const event = strictRecord({ kind: z.literal("event"), at: count, event: count });
 const message = strictRecord({ kind: z.literal("message"), at: count, flight: count });
-const fact = strictRecord({ kind: z.literal("fact"), at: count, sequence: count });
+const eventSelection = strictRecord({ kind: z.literal("fact"), at: count, sequence: count });
 
 const column = strictRecord({
   mode: oneOf(["asynchronous", "quorum", "synchronous", "leaderless"]),
@@ -61,8 +61,8 @@ export const savedSelectionSchema = strictRecord({
   /** In a released link to the map, this stands for `search.text`. */
   query: z.optional(z.string()),
   spacetime: z.optional(z.union([event, message])),
-  /** The subject of the open explanation. A `fact` is an entry of the Events panel. */
-  why: z.optional(z.union([event, message, fact])),
+  /** The subject of the open explanation. A `eventSelection` is an entry of the Events panel. */
+  why: z.optional(z.union([event, message, eventSelection])),
   /** `seconds` is the compared duration, and `branch` the index of the other branch. */
   compare: z.optional(
     strictRecord({

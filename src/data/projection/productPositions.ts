@@ -20,7 +20,7 @@ export interface StoredProjection {
   readonly places: readonly number[];
 }
 
-const at = new Map(kept.names.map((name, position) => [name, position]));
+const positionByName = new Map(kept.names.map((name, position) => [name, position]));
 
 /** The whole stored file. A test compares it with the current catalogue. */
 export const productPositionsFile: { readonly names: readonly string[] } & Readonly<
@@ -28,14 +28,14 @@ export const productPositionsFile: { readonly names: readonly string[] } & Reado
 > = kept;
 
 export function getProductPositions(embedding: ShopEmbedding): ProductPositions {
-  const { places, kept: share } = productPositionsFile[embedding];
+  const { places, kept: preservedShare } = productPositionsFile[embedding];
   return {
     placeOf: (name) => {
-      const position = at.get(name);
+      const position = positionByName.get(name);
       const [x, y] = position === undefined ? [] : places.slice(2 * position, 2 * position + 2);
       return x === undefined || y === undefined ? undefined : [x, y];
     },
     all: Float64Array.from(places),
-    kept: share,
+    kept: preservedShare,
   };
 }

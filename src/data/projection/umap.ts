@@ -50,38 +50,51 @@ const NEAR_ON_PLANE = 10;
 const MAX_SAMPLED_ROWS = 400;
 
 /** The `count` rows with the highest `nearness` to `row`, without `row` itself. */
-function findNearest(row: number, rows: number, count: number, nearness: (other: number) => number): readonly number[] {
-  const found: { readonly other: number; readonly near: number }[] = [];
-  for (let other = 0; other < rows; other += 1) {
-    const near = other === row ? Number.NEGATIVE_INFINITY : nearness(other);
-    if (near === Number.NEGATIVE_INFINITY || (found.length === count && near <= (found.at(-1)?.near ?? near))) continue;
-    const at = found.findIndex((known) => near > known.near);
-    found.splice(at < 0 ? found.length : at, 0, { other, near });
-    found.length = Math.min(found.length, count);
+function findNearest(
+  row: number,
+  rows: number,
+  count: number,
+  nearness: (otherRow: number) => number,
+): readonly number[] {
+  const nearest: { readonly other: number; readonly near: number }[] = [];
+  for (let otherRow = 0; otherRow < rows; otherRow += 1) {
+    const closeness = otherRow === row ? Number.NEGATIVE_INFINITY : nearness(otherRow);
+    if (
+      closeness === Number.NEGATIVE_INFINITY ||
+      (nearest.length === count && closeness <= (nearest.at(-1)?.near ?? closeness))
+    )
+      continue;
+    const index = nearest.findIndex((neighbour) => closeness > neighbour.near);
+    nearest.splice(index < 0 ? nearest.length : index, 0, { other: otherRow, near: closeness });
+    nearest.length = Math.min(nearest.length, count);
   }
-  return found.map(({ other }) => other);
+  return nearest.map(({ other }) => other);
 }
 
 /** Quality of an arrangement, from 0 to 1: the share of nearest vectors that are near on the plane too. */
-export function measureNeighbourPreservation(rows: Float32Array, dimension: number, places: ArrayLike<number>): number {
+export function measureNeighbourPreservation(
+  rows: Float32Array,
+  dimension: number,
+  coordinates: ArrayLike<number>,
+): number {
   const count = rows.length / dimension;
   const step = Math.max(1, Math.ceil(count / MAX_SAMPLED_ROWS));
-  let [kept, asked] = [0, 0];
+  let [preservedCount, neighbourCount] = [0, 0];
   for (let row = 0; row < count; row += step) {
-    const alike = findNearest(row, count, TRUE_NEIGHBOURS, (other) => {
+    const trueNeighbours = findNearest(row, count, TRUE_NEIGHBOURS, (otherRow) => {
       let sum = 0;
-      for (let at = 0; at < dimension; at += 1) {
-        sum += (rows[row * dimension + at] ?? 0) * (rows[other * dimension + at] ?? 0);
+      for (let index = 0; index < dimension; index += 1) {
+        sum += (rows[row * dimension + index] ?? 0) * (rows[otherRow * dimension + index] ?? 0);
       }
       return sum;
     });
-    const near = findNearest(row, count, NEAR_ON_PLANE, (other) => {
-      const x = (places[2 * row] ?? 0) - (places[2 * other] ?? 0);
-      const y = (places[2 * row + 1] ?? 0) - (places[2 * other + 1] ?? 0);
+    const planeNeighbours = findNearest(row, count, NEAR_ON_PLANE, (otherRow) => {
+      const x = (coordinates[2 * row] ?? 0) - (coordinates[2 * otherRow] ?? 0);
+      const y = (coordinates[2 * row + 1] ?? 0) - (coordinates[2 * otherRow + 1] ?? 0);
       return -(x * x + y * y);
     });
-    asked += alike.length;
-    kept += alike.filter((other) => near.includes(other)).length;
+    neighbourCount += trueNeighbours.length;
+    preservedCount += trueNeighbours.filter((otherRow) => planeNeighbours.includes(otherRow)).length;
   }
-  return asked === 0 ? 1 : kept / asked;
+  return neighbourCount === 0 ? 1 : preservedCount / neighbourCount;
 }

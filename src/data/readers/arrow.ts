@@ -23,9 +23,9 @@ const STREAM_END = "\xff\xff\xff\xff\0\0\0\0";
 
 function codec(unpack: Decompressor) {
   return {
-    decode: (packed: Uint8Array, length: number) => {
+    decode: (compressed: Uint8Array, length: number) => {
       if (length > MAX_DECOMPRESSED_BYTES) throw new Error("a compressed column expands beyond the size limit");
-      return unpack(packed, length);
+      return unpack(compressed, length);
     },
     encode: () => {
       throw new Error("nothing is written here");
@@ -53,7 +53,7 @@ function decodeTable(bytes: Uint8Array): Table {
 
 /** Refuses a column in which a list reaches beyond the numbers that are stored. */
 function checkLists({ data }: Column<unknown>): void {
-  let before = 0;
+  let rowsBefore = 0;
   for (const { length, offsets, sizes, type, children } of data) {
     const [numbers] = children ?? [];
     if (numbers === undefined || (offsets === undefined && type.typeId !== Type.FixedSizeList)) continue;
@@ -62,9 +62,11 @@ function checkLists({ data }: Column<unknown>): void {
       const start = stride > 0 ? row * stride : Number(offsets?.[row]);
       const end = stride > 0 ? start + stride : sizes ? start + Number(sizes[row]) : Number(offsets?.[row + 1]);
       if (start >= 0 && start <= end && end <= numbers.length) continue;
-      rejectFile(`${formatRowLocation(before + row + 1)} extends past the end of the data, so the file is damaged.`);
+      rejectFile(
+        `${formatRowLocation(rowsBefore + row + 1)} extends past the end of the data, so the file is damaged.`,
+      );
     }
-    before += length;
+    rowsBefore += length;
   }
 }
 
@@ -83,15 +85,15 @@ function createCellReader(column: Column<unknown>): (row: number) => unknown {
 export function arrowSheet(bytes: Uint8Array): Promise<Sheet> {
   const table = decodeTable(bytes);
   const names = table.schema.fields.map(({ name }) => name);
-  const readers = names.map((_, at) => createCellReader(table.getChildAt(at)));
-  const isWhole = hasSignature(bytes, MAGIC) || hasSignature(bytes, STREAM_END, bytes.length - 8);
+  const readers = names.map((_, index) => createCellReader(table.getChildAt(index)));
+  const isComplete = hasSignature(bytes, MAGIC) || hasSignature(bytes, STREAM_END, bytes.length - 8);
   return createTypedSheet({
     names,
     rows: table.numRows,
     pandas: table.schema.metadata?.get("pandas"),
-    notes: isWhole ? [] : ["The file has no end marker, so its last rows may be missing."],
-    read(columns, rows, take) {
-      for (let row = 0; row < rows; row += 1) take(() => columns.map((at) => readers[at]?.(row)));
+    notes: isComplete ? [] : ["The file has no end marker, so its last rows may be missing."],
+    read(columns, rows, onRow) {
+      for (let row = 0; row < rows; row += 1) onRow(() => columns.map((columnIndex) => readers[columnIndex]?.(row)));
     },
   });
 }

@@ -39,8 +39,8 @@ export function validateArrowMessages(bytes: Uint8Array, footerEnd: number | und
   const view = toDataView(bytes);
   // The number of entries in all lists so far. It cannot exceed the number of bytes in the file.
   let entries = 0;
-  const listAt = (at: number, entryBytes: number) => {
-    const start = at + view.getInt32(at, true);
+  const listAt = (offset: number, entryBytes: number) => {
+    const start = offset + view.getInt32(offset, true);
     const count = view.getUint32(start, true);
     entries += count + 1;
     if (start + 4 + count * entryBytes > view.byteLength || entries > view.byteLength) {
@@ -50,9 +50,9 @@ export function validateArrowMessages(bytes: Uint8Array, footerEnd: number | und
   };
   const checkTable = (index: number, fields: Fields): void => {
     for (const [field, { entryBytes, inside }] of Object.entries(fields)) {
-      const at = fieldAt(view, index, Number(field));
-      if (at === undefined) continue;
-      const tables = entryBytes === undefined ? [at] : listAt(at, entryBytes);
+      const offset = fieldAt(view, index, Number(field));
+      if (offset === undefined) continue;
+      const tables = entryBytes === undefined ? [offset] : listAt(offset, entryBytes);
       if (inside !== undefined) for (const table of tables) checkTable(table, inside());
     }
   };
@@ -71,19 +71,22 @@ export function validateArrowMessages(bytes: Uint8Array, footerEnd: number | und
     if (bodyLength < 0) throw new RangeError(`a message of ${bodyLength} bytes`);
     return table + length + bodyLength;
   };
-  let at: number | undefined = footerEnd ?? 0;
+  let offset: number | undefined = footerEnd ?? 0;
   try {
-    if (footerEnd === undefined) while (at !== undefined) at = checkMessage(at);
+    if (footerEnd === undefined) while (offset !== undefined) offset = checkMessage(offset);
     else {
       const index = footerEnd - view.getInt32(footerEnd, true);
       checkTable(index, footer);
-      const blocks = [8, 10].map((field) => fieldAt(view, index, field)).filter((found) => found !== undefined);
-      for (const block of blocks.flatMap((found) => listAt(found, 24)))
+      const blocks = [8, 10]
+        .map((field) => fieldAt(view, index, field))
+        .filter((fieldOffset) => fieldOffset !== undefined);
+      for (const block of blocks.flatMap((fieldOffset) => listAt(fieldOffset, 24)))
         checkMessage(Number(view.getBigInt64(block, true)));
     }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const place = footerEnd === undefined ? `at byte ${at}` : `in a part that is described before byte ${footerEnd}`;
-    rejectFile(`The file is truncated or damaged ${place}.`);
+    const location =
+      footerEnd === undefined ? `at byte ${offset}` : `in a part that is described before byte ${footerEnd}`;
+    rejectFile(`The file is truncated or damaged ${location}.`);
   }
 }

@@ -21,10 +21,10 @@ const COUNT_BYTES = 4;
 /** Largest believable dimension. A larger number shows that the file has another format. */
 const MAX_PLAUSIBLE_DIMENSION = 1 << 20;
 
-function checkCount(count: number, place: string, at: number): void {
+function checkCount(count: number, location: string, offset: number): void {
   if (count >= 1 && count <= MAX_PLAUSIBLE_DIMENSION) return;
   rejectFile(
-    `${place} would have ${count} numbers according to byte ${at}: the content does not match the file extension.`,
+    `${location} would have ${count} numbers according to byte ${offset}: the content does not match the file extension.`,
   );
 }
 
@@ -34,19 +34,19 @@ export function readVecs(name: NumpyDtype, bytes: Uint8Array, choices: VectorRea
   const view = toDataView(bytes);
   const table = new TableBuilder(choices);
   let dimension = 0;
-  for (let at = 0; at < bytes.length; at += COUNT_BYTES + dimension * type.size) {
-    const [place, start] = [formatRowLocation(table.rows + 1), at + COUNT_BYTES];
-    const count = start > bytes.length ? dimension || 1 : view.getInt32(at, true);
+  for (let offset = 0; offset < bytes.length; offset += COUNT_BYTES + dimension * type.size) {
+    const [location, start] = [formatRowLocation(table.rows + 1), offset + COUNT_BYTES];
+    const count = start > bytes.length ? dimension || 1 : view.getInt32(offset, true);
     if (dimension > 0 && count !== dimension)
       rejectFile(
-        `${place} has ${formatCountedNoun(count, "number")} according to byte ${at}; the rows before it have ${dimension}.`,
+        `${location} has ${formatCountedNoun(count, "number")} according to byte ${offset}; the rows before it have ${dimension}.`,
       );
-    checkCount(count, place, at);
+    checkCount(count, location, offset);
     dimension = count;
     const end = start + count * type.size;
-    if (end > bytes.length) rejectFile(`${place} is cut off at byte ${bytes.length}: the file is truncated.`);
+    if (end > bytes.length) rejectFile(`${location} is cut off at byte ${bytes.length}: the file is truncated.`);
     if (!table.passesOver())
-      table.add({ place, values: decodeNumbers(bytes.subarray(start, end), type) }, end / bytes.length);
+      table.add({ place: location, values: decodeNumbers(bytes.subarray(start, end), type) }, end / bytes.length);
   }
   return table.finish();
 }

@@ -4,7 +4,7 @@ import { toDataView } from "./bytes.ts";
 export interface NumberType {
   /** Size of a number in bytes. */
   readonly size: number;
-  readonly read: (view: DataView, at: number) => number;
+  readonly read: (view: DataView, offset: number) => number;
 }
 
 /** The smallest positive float16 number, 2^-24. All others are whole multiples of it. */
@@ -22,12 +22,12 @@ function decodeFloat16(bits: number): number {
 
 /** Number formats by NumPy's names: a letter for the kind, and the size in bytes. */
 const types = {
-  f2: (little) => ({ size: 2, read: (view, at) => decodeFloat16(view.getUint16(at, little)) }),
-  f4: (little) => ({ size: 4, read: (view, at) => view.getFloat32(at, little) }),
-  f8: (little) => ({ size: 8, read: (view, at) => view.getFloat64(at, little) }),
-  i1: (_little) => ({ size: 1, read: (view, at) => view.getInt8(at) }),
-  u1: (_little) => ({ size: 1, read: (view, at) => view.getUint8(at) }),
-} satisfies Record<string, (little: boolean) => NumberType>;
+  f2: (isLittleEndian) => ({ size: 2, read: (view, offset) => decodeFloat16(view.getUint16(offset, isLittleEndian)) }),
+  f4: (isLittleEndian) => ({ size: 4, read: (view, offset) => view.getFloat32(offset, isLittleEndian) }),
+  f8: (isLittleEndian) => ({ size: 8, read: (view, offset) => view.getFloat64(offset, isLittleEndian) }),
+  i1: (_little) => ({ size: 1, read: (view, offset) => view.getInt8(offset) }),
+  u1: (_little) => ({ size: 1, read: (view, offset) => view.getUint8(offset) }),
+} satisfies Record<string, (isLittleEndian: boolean) => NumberType>;
 
 export type NumpyDtype = keyof typeof types;
 
@@ -37,13 +37,13 @@ export function isSupportedDtype(name: string | undefined): name is NumpyDtype {
 }
 
 /** The size of a number of this NumPy type, and the function that reads it. */
-export function numberType(name: NumpyDtype, littleEndian = true): NumberType {
-  return types[name](littleEndian);
+export function numberType(name: NumpyDtype, isLittleEndian = true): NumberType {
+  return types[name](isLittleEndian);
 }
 
 export function decodeNumbers(bytes: Uint8Array, { size, read }: NumberType): Float64Array {
   const view = toDataView(bytes);
   const values = new Float64Array(Math.floor(bytes.length / size));
-  for (let at = 0; at < values.length; at += 1) values[at] = read(view, at * size);
+  for (let index = 0; index < values.length; index += 1) values[index] = read(view, index * size);
   return values;
 }

@@ -37,19 +37,22 @@ export function decodeLatin1(bytes: Uint8Array): string {
 
 /** The bytes of a text that has one character for each byte. */
 export function binaryStringToBytes(text: string): Uint8Array {
-  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  return new Uint8Array(text.length).map((_, index) => text.charCodeAt(index));
 }
 
-/** True if the bytes from `at` on match `signature`, which has one character for each byte. */
-export function hasSignature(bytes: Uint8Array, signature: string, at = 0): boolean {
-  return [...signature].every((letter, step) => bytes[at + step] === letter.charCodeAt(0));
+/** True if the bytes from `offset` on match `signature`, which has one character for each byte. */
+export function hasSignature(bytes: Uint8Array, signature: string, offset = 0): boolean {
+  return [...signature].every((character, step) => bytes[offset + step] === character.charCodeAt(0));
 }
 
-/** Refuses a text that is not valid UTF-8, and asks for its encoding. `place` names the row. */
-export function rejectEncoding(place: string, { start }: Span): never {
-  rejectFile(`${place}, which begins at byte ${start}, is not UTF-8 text: choose its encoding, such as windows-1252.`, {
-    wantsEncoding: true,
-  });
+/** Refuses a text that is not valid UTF-8, and asks for its encoding. `location` names the row. */
+export function rejectEncoding(location: string, { start }: Span): never {
+  rejectFile(
+    `${location}, which begins at byte ${start}, is not UTF-8 text: choose its encoding, such as windows-1252.`,
+    {
+      wantsEncoding: true,
+    },
+  );
 }
 
 /** Position of the first byte of text: 3 after a UTF-8 byte order mark, else 0. */
@@ -57,10 +60,10 @@ export function textStart(bytes: Uint8Array): number {
   return hasSignature(bytes, "\xef\xbb\xbf") ? 3 : 0;
 }
 
-/** Position of the first byte from `at` on that is no white space. */
-export function skipSpace(bytes: Uint8Array, at: number): number {
-  while (isSpace(bytes[at])) at += 1;
-  return at;
+/** Position of the first byte from `offset` on that is no white space. */
+export function skipSpace(bytes: Uint8Array, offset: number): number {
+  while (isSpace(bytes[offset])) offset += 1;
+  return offset;
 }
 
 export function isSpace(byte: number | undefined): boolean {
@@ -71,7 +74,7 @@ export function toDataView(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-const LETTERS: Readonly<Record<string, string>> = { b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };
+const ESCAPED_CHARACTERS: Readonly<Record<string, string>> = { b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };
 /** Matches an escape of PostgreSQL's COPY and of Python: a byte by its octal or hexadecimal number, or a letter. */
 const ESCAPE = /\\(?:([0-7]{1,3})|x([\dA-Fa-f]{1,2})|(.))/gs;
 /** Matches an escape of MySQL, which has no numbers but 0. */
@@ -80,10 +83,13 @@ const MYSQL_ESCAPE = /\\(?:(0)|(?!)()|(.))/gs;
 /** The bytes that a text with backslashes stands for. */
 export function unescapeBytes(bytes: Uint8Array, isMysql = false): Uint8Array {
   if (!bytes.includes(BACKSLASH)) return bytes;
-  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-  const text = letters.replace(isMysql ? MYSQL_ESCAPE : ESCAPE, (_, octal?: string, hex?: string, letter = "") => {
-    if (letter !== "") return isMysql && letter === "Z" ? "\x1a" : (LETTERS[letter] ?? letter);
-    return String.fromCharCode(Number.parseInt(octal ?? hex ?? "", octal === undefined ? 16 : 8));
-  });
+  const escapedText = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
+  const text = escapedText.replace(
+    isMysql ? MYSQL_ESCAPE : ESCAPE,
+    (_, octal?: string, hex?: string, character = "") => {
+      if (character !== "") return isMysql && character === "Z" ? "\x1a" : (ESCAPED_CHARACTERS[character] ?? character);
+      return String.fromCharCode(Number.parseInt(octal ?? hex ?? "", octal === undefined ? 16 : 8));
+    },
+  );
   return binaryStringToBytes(text);
 }

@@ -3,7 +3,7 @@
  * `array([0.5, 1.], dtype=float32)`, `[np.float32(0.5), 1]`, `"[0.5,1]"`, `{"0": 0.5, "1": 1}`.
  */
 
-const NUMBER = /^\s*[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?\s*$/;
+const NUMBER_PATTERN = /^\s*[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?\s*$/;
 const NOT_A_NUMBER = /^\s*[+-]?nan\s*$/i;
 const INFINITE = /^\s*[+-]?inf(?:inity)?\s*$/i;
 
@@ -15,33 +15,33 @@ const POWERS_OF_TEN = Array.from({ length: 23 }, (_, exponent) => Number(`1e${ex
  * divided by an exact power of ten is rounded correctly. Undefined for any other text.
  */
 function plainDecimal(cell: string): number | undefined {
-  const first = cell.charCodeAt(0);
-  let whole = 0;
+  const firstCode = cell.charCodeAt(0);
+  let mantissa = 0;
   let digits = 0;
   let point = -1;
-  for (let at = first === 45 || first === 43 ? 1 : 0; at < cell.length; at += 1) {
-    const digit = cell.charCodeAt(at) - 48;
+  for (let index = firstCode === 45 || firstCode === 43 ? 1 : 0; index < cell.length; index += 1) {
+    const digit = cell.charCodeAt(index) - 48;
     if (digit >= 0 && digit <= 9) {
-      whole = whole * 10 + digit;
+      mantissa = mantissa * 10 + digit;
       digits += 1;
     } else if (digit === -2 && point < 0) point = digits;
     else return undefined;
   }
-  if (digits === 0 || whole > Number.MAX_SAFE_INTEGER) return undefined;
+  if (digits === 0 || mantissa > Number.MAX_SAFE_INTEGER) return undefined;
   const power = POWERS_OF_TEN[point < 0 ? 0 : digits - point];
   if (power === undefined) return undefined;
-  return first === 45 ? -whole / power : whole / power;
+  return firstCode === 45 ? -mantissa / power : mantissa / power;
 }
 
 /** The number in a cell, which may be NaN or infinite; undefined if the cell holds no number. */
 export function parseCellNumber(cell: string): number | undefined {
-  const plain = plainDecimal(cell);
-  if (plain !== undefined) return plain;
+  const decimal = plainDecimal(cell);
+  if (decimal !== undefined) return decimal;
   // JavaScript also reads "0x10", "0o7", "0b1" and blanks as numbers, which no table means.
   const value = Number(cell);
   if (Number.isFinite(value) && cell.charCodeAt(0) > 42 && cell.charCodeAt(0) < 58 && cell.charCodeAt(1) < 58)
     return value;
-  if (NUMBER.test(cell)) return value;
+  if (NUMBER_PATTERN.test(cell)) return value;
   if (NOT_A_NUMBER.test(cell)) return Number.NaN;
   if (!INFINITE.test(cell)) return undefined;
   return cell.includes("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
@@ -67,16 +67,16 @@ export function isWhole(cell: string): boolean {
 /** Quotes a cell for an error message, on one line and truncated to 40 characters. */
 export function quoteCell(cell: string): string {
   // JSON.stringify escapes all other line ends.
-  return JSON.stringify(shortened(cell)).replace(/[\u2028\u2029]/g, " ");
+  return JSON.stringify(shortenText(cell)).replace(/[\u2028\u2029]/g, " ");
 }
 
 /** Names of columns for a sentence, separated by commas: on one line, at most twelve, and each cut short. */
 export function formatColumnNames(names: readonly string[]): string {
-  const shown = names.length > 12 ? [...names.slice(0, 11), "...", ...names.slice(-1)] : names;
-  return shown.map((name) => shortened(name).replace(/\s+/g, " ")).join(", ");
+  const shownNames = names.length > 12 ? [...names.slice(0, 11), "...", ...names.slice(-1)] : names;
+  return shownNames.map((name) => shortenText(name).replace(/\s+/g, " ")).join(", ");
 }
 
-function shortened(text: string): string {
+function shortenText(text: string): string {
   return text.length > 40 ? `${text.slice(0, 40)}...` : text;
 }
 
@@ -94,30 +94,30 @@ const PAIRS: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" }
 
 /** The text inside quotation marks, calls and brackets. `bracketed` is true if there were brackets. */
 function stripWrappers(text: string) {
-  let inside = text.trim();
-  if (/^"[[{(].*[\]})]"$/s.test(inside)) inside = inside.slice(1, -1).replaceAll('\\"', '"');
-  const [start, end] = [inside.indexOf("["), inside.lastIndexOf("]") + 1];
-  const isWrapped = start >= 0 && BEFORE_LIST.test(inside.slice(0, start)) && AFTER_LIST.test(inside.slice(end));
-  if (isWrapped) inside = inside.slice(start, end);
+  let listText = text.trim();
+  if (/^"[[{(].*[\]})]"$/s.test(listText)) listText = listText.slice(1, -1).replaceAll('\\"', '"');
+  const [start, end] = [listText.indexOf("["), listText.lastIndexOf("]") + 1];
+  const isWrapped = start >= 0 && BEFORE_LIST.test(listText.slice(0, start)) && AFTER_LIST.test(listText.slice(end));
+  if (isWrapped) listText = listText.slice(start, end);
   // R writes a list as c(0.5, 1), and a call may hold a tuple.
-  else inside = inside.replace(/^c(?=\()|^[A-Za-z_][\w.]{0,60}(?=\(\()/, "");
-  if (inside.includes("(")) inside = inside.replace(CALLED_NUMBER, "$1");
+  else listText = listText.replace(/^c(?=\()|^[A-Za-z_][\w.]{0,60}(?=\(\()/, "");
+  if (listText.includes("(")) listText = listText.replace(CALLED_NUMBER, "$1");
   let depth = 0;
-  while (depth < MAX_BRACKET_DEPTH && inside.length > 1 && PAIRS[inside.charAt(0)] === inside.at(-1)) {
-    inside = inside.slice(1, -1).trim();
+  while (depth < MAX_BRACKET_DEPTH && listText.length > 1 && PAIRS[listText.charAt(0)] === listText.at(-1)) {
+    listText = listText.slice(1, -1).trim();
     depth += 1;
   }
-  return { inside, bracketed: depth > 0 };
+  return { inside: listText, bracketed: depth > 0 };
 }
 
 /** The elements of a list; undefined if different separators are mixed. */
-function entriesIn(inside: string): readonly string[] | undefined {
-  if (inside === "") return [];
-  const mark = [";", "|", ","].find((each) => inside.includes(each));
-  if (mark === undefined) return inside.split(/\s+/);
+function entriesIn(listText: string): readonly string[] | undefined {
+  if (listText === "") return [];
+  const separator = [";", "|", ","].find((candidate) => listText.includes(candidate));
+  if (separator === undefined) return listText.split(/\s+/);
   // "0,5 0,25" could be two numbers with decimal commas, or four numbers.
-  if (/[\d.]\s+[-+.\d]/.test(inside)) return undefined;
-  const parts = inside.split(mark).map((part) => part.trim());
+  if (/[\d.]\s+[-+.\d]/.test(listText)) return undefined;
+  const parts = listText.split(separator).map((part) => part.trim());
   if (parts.length > 1 && parts.at(-1) === "") parts.pop();
   return parts;
 }
@@ -149,10 +149,10 @@ export function parseNumberList(text: string): readonly number[] | string {
   }
   const parts = entriesIn(inside);
   if (parts === undefined) return `${quoteCell(text)} mixes different separators between its numbers`;
-  const plain = parts[0]?.includes(":") === true ? keyedNumbers(parts) : parts;
-  if (plain === undefined) return notList;
+  const numberTexts = parts[0]?.includes(":") === true ? keyedNumbers(parts) : parts;
+  if (numberTexts === undefined) return notList;
   const values: number[] = [];
-  for (const part of plain) {
+  for (const part of numberTexts) {
     const value =
       parseCellNumber(part) ?? (isMissing(part) ? Number.NaN : parseCellNumber(part.replace(/^(["'])(.*)\1$/, "$2")));
     if (value === undefined || part === "") return bracketed ? `${quoteCell(part)} is not a number` : notList;

@@ -51,7 +51,7 @@ function elementsOf(cell: unknown): ArrayLike<unknown> | undefined {
 }
 
 function areNumbers(list: ArrayLike<unknown>): list is ArrayLike<number> {
-  return Array.isArray(list) ? list.every((each) => typeof each === "number") : typeof list[0] === "number";
+  return Array.isArray(list) ? list.every((item) => typeof item === "number") : typeof list[0] === "number";
 }
 
 /**
@@ -68,15 +68,17 @@ export function parseCellVector(cell: unknown, packing?: Packing): ArrayLike<num
   // Some programs return a list of vectors even for one text.
   if (list.length === 1 && typeof list[0] === "object" && elementsOf(list[0]) !== undefined)
     return parseCellVector(list[0]);
-  const numbers = Array.from(list, (each) => (each === null ? Number.NaN : cellNumber(each)));
-  const wrong = numbers.indexOf(undefined);
-  return areNumbers(numbers) ? numbers : `number ${wrong + 1} of the vector is ${describeCell(list[wrong])}`;
+  const numbers = Array.from(list, (item) => (item === null ? Number.NaN : cellNumber(item)));
+  const invalidIndex = numbers.indexOf(undefined);
+  return areNumbers(numbers)
+    ? numbers
+    : `number ${invalidIndex + 1} of the vector is ${describeCell(list[invalidIndex])}`;
 }
 
 /** True if a cell gave numbers. `[]`, `[null]` and `[NaN, NaN]` stand for a missing vector. */
-export function isPresentVector(found: ArrayLike<number> | string): found is ArrayLike<number> {
-  if (typeof found === "string" || found.length === 0) return false;
-  return !Number.isNaN(found[0]) || !Array.from(found).every(Number.isNaN);
+export function isPresentVector(vector: ArrayLike<number> | string): vector is ArrayLike<number> {
+  if (typeof vector === "string" || vector.length === 0) return false;
+  return !Number.isNaN(vector[0]) || !Array.from(vector).every(Number.isNaN);
 }
 
 /**
@@ -95,10 +97,10 @@ export function cellKind(cell: unknown): CellKind {
         : "number";
   }
   if (cellNumber(cell) !== undefined) return Number.isInteger(cellNumber(cell)) ? "integer" : "number";
-  const list = Array.from(elementsOf(cell) ?? decodeMongoVector(cell) ?? [cell]).filter((each) => !isMissing(each));
+  const list = Array.from(elementsOf(cell) ?? decodeMongoVector(cell) ?? [cell]).filter((item) => !isMissing(item));
   if (list.length === 0) return "empty";
   // A list of mostly numbers is a vector, perhaps a damaged one. With a text first, it is a row with an id.
-  const numbers = list.filter((each) => cellNumber(each) !== undefined);
+  const numbers = list.filter((item) => cellNumber(item) !== undefined);
   return Object.is(numbers[0], list[0]) && numbers.length * 2 >= list.length && !list.some(isNested) ? "list" : "other";
 }
 
@@ -108,14 +110,15 @@ export function isNumeric(kind: CellKind | undefined): boolean {
 
 /** The kind of a column, by most of its cells. `rank` is the evidence in its name that it holds vectors. */
 export function columnKind(cells: readonly unknown[], rank: number): { kind: CellKind; packing?: Packing | undefined } {
-  const filled = cells.filter((cell) => !isMissing(cell));
-  const kinds = filled.map(cellKind).filter((kind) => kind !== "empty");
-  const count = (wanted: CellKind) => kinds.filter((kind) => kind === wanted).length;
+  const filledCells = cells.filter((cell) => !isMissing(cell));
+  const kinds = filledCells.map(cellKind).filter((kind) => kind !== "empty");
+  const count = (expectedKind: CellKind) => kinds.filter((kind) => kind === expectedKind).length;
   if (kinds.length === 0) return { kind: "empty" };
   if (kinds.filter(isNumeric).length * 2 >= cells.length) return { kind: count("number") > 0 ? "number" : "integer" };
   const kind =
-    (["list", "bare", "other"] as const).find((each) => count(each) * 2 + Number(rank < 4) > kinds.length) ?? "text";
-  const packing = kind === "text" || kind === "other" ? detectPacking(filled, rank) : undefined;
+    (["list", "bare", "other"] as const).find((candidate) => count(candidate) * 2 + Number(rank < 4) > kinds.length) ??
+    "text";
+  const packing = kind === "text" || kind === "other" ? detectPacking(filledCells, rank) : undefined;
   return packing === undefined ? { kind } : { kind: "list", packing };
 }
 

@@ -5,20 +5,20 @@ import { decompressBrotli } from "hyparquet-compressors/src/brotli.js";
 import { decompressLz4 } from "hyparquet-compressors/src/lz4.js";
 import { decompressBlock, decompressFrame } from "lz4js";
 
-export type Decompressor = (packed: Uint8Array, length: number) => Uint8Array;
+export type Decompressor = (compressed: Uint8Array, length: number) => Uint8Array;
 
-export const zstandard: Decompressor = (packed, length) => decompress(packed, new Uint8Array(length));
+export const zstandard: Decompressor = (compressed, length) => decompress(compressed, new Uint8Array(length));
 
 /** Unpacks a single LZ4 block without a header, as current Parquet files have it. */
-export const lz4Block: Decompressor = (packed, length) => {
-  const unpacked = new Uint8Array(length);
-  return expectLength(unpacked, decompressBlock(packed, unpacked, 0, packed.length, 0));
+export const lz4Block: Decompressor = (compressed, length) => {
+  const decompressed = new Uint8Array(length);
+  return expectLength(decompressed, decompressBlock(compressed, decompressed, 0, compressed.length, 0));
 };
 
 /** Unpacks LZ4 with its frame header, as Arrow files have it. */
-export const lz4Frame: Decompressor = (packed, length) => {
-  const unpacked = new Uint8Array(length);
-  return expectLength(unpacked, decompressFrame(packed, unpacked));
+export const lz4Frame: Decompressor = (compressed, length) => {
+  const decompressed = new Uint8Array(length);
+  return expectLength(decompressed, decompressFrame(compressed, decompressed));
 };
 
 export const brotli: Decompressor = decompressBrotli;
@@ -26,7 +26,8 @@ export const brotli: Decompressor = decompressBrotli;
 /** Unpacks the LZ4 of older Parquet files, which programs wrote with different headers. */
 export const lz4OfOldParquet: Decompressor = decompressLz4;
 
-function expectLength(unpacked: Uint8Array, length: number): Uint8Array {
-  if (length !== unpacked.length) throw new Error(`LZ4 data expands to ${length} bytes, not ${unpacked.length}`);
-  return unpacked;
+function expectLength(decompressed: Uint8Array, length: number): Uint8Array {
+  if (length !== decompressed.length)
+    throw new Error(`LZ4 data expands to ${length} bytes, not ${decompressed.length}`);
+  return decompressed;
 }

@@ -41,26 +41,32 @@ import { rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 /** Number of rows from which a rule may conclude that a kind of value never occurs in a column. */
 const MIN_EVIDENCE_ROWS = 8;
 
-/** True if `given` is the whole name of a column, or its end: `id` finds `payload.id`. Capitals do not matter. */
-function matchesNameSuffix(name: string | undefined, given: string, path: readonly string[] = []): boolean {
-  return `.${[...path, name].filter(Boolean).join(".")}`.toLowerCase().endsWith(`.${given.toLowerCase()}`);
+/** True if `requestedName` is the whole name of a column, or its end: `id` finds `payload.id`. Capitals do not matter. */
+function matchesNameSuffix(name: string | undefined, requestedName: string, path: readonly string[] = []): boolean {
+  return `.${[...path, name].filter(Boolean).join(".")}`.toLowerCase().endsWith(`.${requestedName.toLowerCase()}`);
 }
 
 /** Reads the first cells of each column. */
 export function surveySheet(sheet: Sheet, { vectorColumns }: VectorReadOptions): SheetSurvey {
   const { header, width, sample, fields, path = [], form } = sheet;
-  const columns = Array.from({ length: width }, (_, at) => {
-    const name = header?.[at];
-    const own = fields?.[at]?.names ?? (name === undefined ? [] : [name]);
-    const names = own.length === 0 && fields ? path : own;
+  const columns = Array.from({ length: width }, (_, index) => {
+    const name = header?.[index];
+    const fieldNames = fields?.[index]?.names ?? (name === undefined ? [] : [name]);
+    const names = fieldNames.length === 0 && fields ? path : fieldNames;
     // A list without a name, or with a number as its name, can be nothing but a vector.
-    const isNameless = form === "matrix" || names.every((each) => /^\d+$/.test(each));
+    const isNameless = form === "matrix" || names.every((fieldName) => /^\d+$/.test(fieldName));
     const rank = Math.min(isNameless ? 3 : 4, ...names.map(vectorNameRank));
-    const cells = sample.map((row) => row[at]);
+    const cells = sample.map((row) => row[index]);
     const isChosen = vectorColumns !== undefined && matchesNameSuffix(name, vectorColumns, path);
     // A numbered column is a part of the vector even if most rows have none.
-    const judged = /\d$/.test(name ?? "") ? cells.filter((cell) => !isMissing(cell)) : cells;
-    return { at, name, cells, rank, ...columnKind(judged, isChosen ? 0 : vectorNameRank(names.at(-1) ?? "")) };
+    const judgedCells = /\d$/.test(name ?? "") ? cells.filter((cell) => !isMissing(cell)) : cells;
+    return {
+      at: index,
+      name,
+      cells,
+      rank,
+      ...columnKind(judgedCells, isChosen ? 0 : vectorNameRank(names.at(-1) ?? "")),
+    };
   });
   return { sheet, columns };
 }
@@ -68,53 +74,58 @@ export function surveySheet(sheet: Sheet, { vectorColumns }: VectorReadOptions):
 /** Finds a column by name or number. Numbers are one-based unless the user specified a 0. */
 export function columnNamed(
   { sheet, columns }: SheetSurvey,
-  given: string,
+  requestedName: string,
   choices: VectorReadOptions,
 ): SheetColumn | undefined {
   const { idColumn, vectorColumns = "" } = choices;
-  const named =
-    columns.find((it) => it.name === given) ?? columns.find((it) => matchesNameSuffix(it.name, given, sheet.path));
-  if (named !== undefined || sheet.fields !== undefined || !/^\d+$/.test(given)) return named;
-  const first = [idColumn, ...vectorColumns.split("-")].includes("0") && !sheet.header?.includes("0") ? 0 : 1;
-  return columns.find(({ at }) => at === Number(given) - first);
+  const namedColumn =
+    columns.find((column) => column.name === requestedName) ??
+    columns.find((column) => matchesNameSuffix(column.name, requestedName, sheet.path));
+  if (namedColumn !== undefined || sheet.fields !== undefined || !/^\d+$/.test(requestedName)) return namedColumn;
+  const firstNumber = [idColumn, ...vectorColumns.split("-")].includes("0") && !sheet.header?.includes("0") ? 0 : 1;
+  return columns.find(({ at }) => at === Number(requestedName) - firstNumber);
 }
 
-export function rejectUnknownColumn(option: string, given: string, surveys: readonly SheetSurvey[]): never {
+export function rejectUnknownColumn(option: string, requestedName: string, surveys: readonly SheetSurvey[]): never {
   const namesIn = ({ sheet, columns }: SheetSurvey) =>
-    columns.map((it) => formatColumnRange([it]) || sheet.path?.join("."));
+    columns.map((column) => formatColumnRange([column]) || sheet.path?.join("."));
   const columns = [...new Set(surveys.flatMap(namesIn))].filter((name) => name !== undefined);
-  rejectFile(`--${option} ${quoteCell(given)} matches no column. The columns are ${formatColumnNames(columns)}.`, {
-    columns,
-    ...(option === "text-column" && { unknownTextColumn: given }),
-  });
+  rejectFile(
+    `--${option} ${quoteCell(requestedName)} matches no column. The columns are ${formatColumnNames(columns)}.`,
+    {
+      columns,
+      ...(option === "text-column" && { unknownTextColumn: requestedName }),
+    },
+  );
 }
 
 /** Field names match loosely: singular or plural, and `_id` matches `ID`. */
 export function findRequestedIdColumn(
   survey: SheetSurvey,
-  given: string,
+  requestedName: string,
   choices: VectorReadOptions,
 ): SheetColumn | undefined {
-  const alike = survey.columns.find(
-    ({ name }) => survey.sheet.fields && matchesColumnName(name, normalizeColumnName(given)),
+  const similarColumn = survey.columns.find(
+    ({ name }) => survey.sheet.fields && matchesColumnName(name, normalizeColumnName(requestedName)),
   );
-  return columnNamed(survey, given, choices) ?? alike;
+  return columnNamed(survey, requestedName, choices) ?? similarColumn;
 }
 
 /** Finds the user's vector columns in every sheet that has them. A full name outranks a suffix match. */
 export function findRequestedVectorColumns(
   surveys: readonly SheetSurvey[],
-  given: string,
+  requestedName: string,
   choices: VectorReadOptions,
 ): VectorCandidate[] {
   return surveys.flatMap((survey) => {
-    const own = { ...survey, columns: rowColumns(survey) };
-    const find = (name: string) => columnNamed(own, name, choices)?.at;
-    const single = find(given);
-    const places = single === undefined ? parseColumnRange(given, find) : [single];
-    const vector = places?.flatMap((at) => survey.columns[at] ?? []);
-    const isWhole = [...(survey.sheet.path ?? []), formatColumnRange(vector ?? [])].filter(Boolean).join(".") === given;
-    return vector === undefined ? [] : [{ survey, vector, rank: isWhole ? 0 : 1, length: 0 }];
+    const rowSurvey = { ...survey, columns: rowColumns(survey) };
+    const find = (name: string) => columnNamed(rowSurvey, name, choices)?.at;
+    const singleIndex = find(requestedName);
+    const columnIndexes = singleIndex === undefined ? parseColumnRange(requestedName, find) : [singleIndex];
+    const vector = columnIndexes?.flatMap((columnIndex) => survey.columns[columnIndex] ?? []);
+    const isFullName =
+      [...(survey.sheet.path ?? []), formatColumnRange(vector ?? [])].filter(Boolean).join(".") === requestedName;
+    return vector === undefined ? [] : [{ survey, vector, rank: isFullName ? 0 : 1, length: 0 }];
   });
 }
 
@@ -144,18 +155,27 @@ export function isDistinct({ cells }: SheetColumn): boolean {
 /**
  * Decides whether the first column holds ids. In JSON, fields named like text fields and plain counters do not qualify.
  */
-function judgeFirstColumn(survey: SheetSurvey, first: SheetColumn): IdAnswer {
-  const { name, kind, cells } = first;
-  const facts = profileColumn(survey.sheet.firstCells ?? cells);
+function judgeFirstColumn(survey: SheetSurvey, firstColumn: SheetColumn): IdAnswer {
+  const { name, kind, cells } = firstColumn;
+  const profile = profileColumn(survey.sheet.firstCells ?? cells);
   const isNamed = name !== undefined && isIdName(name);
   if (survey.sheet.fields !== undefined) {
-    const isOther = isNumeric(kind) ? !isNamed || facts.counting : textNameRank(name) >= 0;
-    return !isOther && isDistinct(first) ? "yes" : "no";
+    const isOther = isNumeric(kind) ? !isNamed || profile.counting : textNameRank(name) >= 0;
+    return !isOther && isDistinct(firstColumn) ? "yes" : "no";
   }
-  const others = findVectorCandidates(survey, first).toSorted((a, b) => a.rank - b.rank)[0]?.vector ?? [];
-  const apart = findMainColumnGroup(others) !== undefined || others.some((column) => !isNumeric(column.kind));
-  const whole = others.every((column) => column.kind === "integer");
-  return others.length === 0 ? "no" : classifyFirstColumn(facts, { name, isNamed, count: others.length, whole, apart });
+  const vectorColumns = findVectorCandidates(survey, firstColumn).toSorted((a, b) => a.rank - b.rank)[0]?.vector ?? [];
+  const isApart =
+    findMainColumnGroup(vectorColumns) !== undefined || vectorColumns.some((column) => !isNumeric(column.kind));
+  const isInteger = vectorColumns.every((column) => column.kind === "integer");
+  return vectorColumns.length === 0
+    ? "no"
+    : classifyFirstColumn(profile, {
+        name,
+        isNamed,
+        count: vectorColumns.length,
+        whole: isInteger,
+        apart: isApart,
+      });
 }
 
 /** Tries in order: the format's own keys, a standard id name, the first column, an id-like name, and a counter. */
@@ -165,30 +185,32 @@ export function guessIdColumn(survey: SheetSurvey): IdChoice {
   if (ofFormat && !keys.counts) return ofFormat;
   const numbers = numberColumns(survey);
   const group = new Set(findMainColumnGroup(numbers));
-  const free = survey.columns.filter((each) => isLabel(each) && !group.has(each) && each.at !== keys?.column);
+  const freeColumns = survey.columns.filter(
+    (column) => isLabel(column) && !group.has(column) && column.at !== keys?.column,
+  );
   // Only a row's own column `id` may repeat. Among many columns of numbers, "id" may be a term like any other.
   const isTerm = ({ kind }: SheetColumn) =>
     isNumeric(kind) && group.size === 0 && numbers.length >= WIDE_TABLE_MIN_COLUMNS;
   const mayRepeat = (column: SheetColumn) => /^\W*_?ids?\s*$/i.test(column.name ?? "") && !isTerm(column);
-  for (const wanted of ID_NAMES) {
-    const id = free.find(
-      (column) => matchesColumnName(column.name, wanted) && (mayRepeat(column) || isDistinct(column)),
+  for (const idName of ID_NAMES) {
+    const id = freeColumns.find(
+      (column) => matchesColumnName(column.name, idName) && (mayRepeat(column) || isDistinct(column)),
     );
     if (id !== undefined) return { id, mostRepeats: mayRepeat(id) ? LENIENT_DUPLICATE_SHARE : STRICT_DUPLICATE_SHARE };
   }
-  const first = free.find(({ at }) => at === 0);
-  const answer = first && judgeFirstColumn(survey, first);
+  const firstColumn = freeColumns.find(({ at }) => at === 0);
+  const answer = firstColumn && judgeFirstColumn(survey, firstColumn);
   const isCounter = ({ name, kind }: SheetColumn) =>
     isNumeric(kind) && (isIndexName(name) || matchesColumnName(name, "index"));
-  const named = free.filter(
-    (each) => isIdName(each.name ?? "-") && !isCounter(each) && profileColumn(each.cells).whole,
+  const namedColumns = freeColumns.filter(
+    (column) => isIdName(column.name ?? "-") && !isCounter(column) && profileColumn(column.cells).whole,
   );
-  const own = answer === "yes" ? first : undefined;
-  const id = (own && !isCounter(own) ? own : named.find(isDistinct)) ?? own;
+  const own = answer === "yes" ? firstColumn : undefined;
+  const id = (own && !isCounter(own) ? own : namedColumns.find(isDistinct)) ?? own;
   if (id !== undefined) return { id, mostRepeats: STRICT_DUPLICATE_SHARE };
-  if (first && answer === "unsure")
-    return ofFormat ?? { note: `${describeColumn(first)} was read as part of the vector, not as the ids.` };
-  const rejected = named.find((column) => !isTerm(column));
+  if (firstColumn && answer === "unsure")
+    return ofFormat ?? { note: `${describeColumn(firstColumn)} was read as part of the vector, not as the ids.` };
+  const rejected = namedColumns.find((column) => !isTerm(column));
   return { ...(ofFormat ?? { note: rejected && describeDuplicateIds(describeColumn(rejected)) }), rejected };
 }
 
@@ -199,18 +221,22 @@ export const NO_TEXT = /^\P{L}*$|^[\da-fTZ:.+ -]{16,}$/u;
  * Picks the most descriptive text column. A standard text name wins unless another column has over three times as many
  * distinct values. A second id column is the last resort, and only if the ids are not text.
  */
-function textColumn(free: readonly SheetColumn[], { id, rejected }: IdChoice): SheetColumn | undefined {
+function textColumn(freeColumns: readonly SheetColumn[], { id, rejected }: IdChoice): SheetColumn | undefined {
   const differentIn = ({ cells }: SheetColumn) =>
     [...new Set(cells.map(cellLabel))].filter((cell) => cell !== undefined);
-  const tells = (column: SheetColumn) => differentIn(column).length > 1 || column.cells.length === 1;
+  const varies = (column: SheetColumn) => differentIn(column).length > 1 || column.cells.length === 1;
   const wordsIn = (column: SheetColumn) => differentIn(column).filter((cell) => !NO_TEXT.test(cell)).length;
-  const named = free
+  const namedColumns = freeColumns
     .filter(({ name }) => textNameRank(name) >= 0)
     .toSorted((a, b) => textNameRank(a.name) - textNameRank(b.name));
-  const texts = free.filter((it) => it.kind === "text" && tells(it)).toSorted((a, b) => wordsIn(b) - wordsIn(a));
+  const texts = freeColumns
+    .filter((column) => column.kind === "text" && varies(column))
+    .toSorted((a, b) => wordsIn(b) - wordsIn(a));
   const own = texts.find(({ name = "-" }) => !isIdName(name));
-  const best = named.find((column) => tells(column) && differentIn(column).length * 3 >= (own ? wordsIn(own) : 0));
-  return best ?? own ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? named[0];
+  const bestColumn = namedColumns.find(
+    (column) => varies(column) && differentIn(column).length * 3 >= (own ? wordsIn(own) : 0),
+  );
+  return bestColumn ?? own ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? namedColumns[0];
 }
 
 /** True if all values of a column are hexadecimal and equally long, as hashes and UUIDs are. */
@@ -221,15 +247,15 @@ export function holdsHashes({ cells }: SheetColumn): boolean {
 }
 
 /** Chooses the text column, with hashes as the last choice. Beside ids that are hashes, a path or URL is a good text. */
-function readableTextColumn(free: readonly SheetColumn[], choice: IdChoice): SheetColumn | undefined {
-  const usual = textColumn(free, choice);
-  const shown = usual ?? choice.id;
-  if (shown === undefined || !holdsHashes(shown)) return usual;
+function readableTextColumn(freeColumns: readonly SheetColumn[], choice: IdChoice): SheetColumn | undefined {
+  const usualColumn = textColumn(freeColumns, choice);
+  const labelColumn = usualColumn ?? choice.id;
+  if (labelColumn === undefined || !holdsHashes(labelColumn)) return usualColumn;
   return (
     textColumn(
-      free.filter((column) => !holdsHashes(column)),
+      freeColumns.filter((column) => !holdsHashes(column)),
       {},
-    ) ?? usual
+    ) ?? usualColumn
   );
 }
 
@@ -243,72 +269,82 @@ function vectorNotes({ survey, vector }: VectorCandidate, id: SheetColumn | unde
   const isMixed = /^[w-z]{2,4}$/.test(axes) && !/^x?y?z?w?$/.test(axes);
   if (isMixed) return [`The coordinates were read in file order: ${namesOf(vector)}.`];
   if (!isGuess || (survey.sheet.fields !== undefined && !isNumeric(kind))) return [];
-  const taken = new Set([id, ...vector]);
-  const left = numberColumns(survey).filter((column) => !taken.has(column));
-  if (left.length > 0) return [`Numeric columns that are not part of the vector: ${namesOf(left)}.`];
-  const whole = vector.filter(
+  const usedColumns = new Set([id, ...vector]);
+  const unusedColumns = numberColumns(survey).filter((column) => !usedColumns.has(column));
+  if (unusedColumns.length > 0) return [`Numeric columns that are not part of the vector: ${namesOf(unusedColumns)}.`];
+  const integers = vector.filter(
     (column) => isNumeric(kind) && column.cells.length >= MIN_EVIDENCE_ROWS && hasOnlyIntegers(column),
   );
-  if (whole.length === 0 || whole.length === vector.length || findMainColumnGroup(vector) !== undefined) return [];
-  return [`Integer columns that were read as part of the vector: ${namesOf(whole)}.`];
+  if (integers.length === 0 || integers.length === vector.length || findMainColumnGroup(vector) !== undefined)
+    return [];
+  return [`Integer columns that were read as part of the vector: ${namesOf(integers)}.`];
 }
 
 /** Refuses a file without vectors, and quotes the cell that is most like one. */
 function rejectNoVectors({ sheet, columns }: SheetSurvey): never {
-  const filled = columns.filter(({ kind }) => kind !== "empty");
-  if (filled.length === 0) rejectFile("No vectors were found: the file has no values.");
+  const filledColumns = columns.filter(({ kind }) => kind !== "empty");
+  if (filledColumns.length === 0) rejectFile("No vectors were found: the file has no values.");
   const isLike = ({ rank, name, kind, cells }: SheetColumn) =>
     (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(cellLabel(cells.at(-1)) ?? "");
-  const { name, cells = [] } = filled.find(isLike) ?? filled.find(({ kind }) => !isNumeric(kind)) ?? filled[0] ?? {};
+  const { name, cells = [] } =
+    filledColumns.find(isLike) ?? filledColumns.find(({ kind }) => !isNumeric(kind)) ?? filledColumns[0] ?? {};
   const example = `cells such as ${describeCell(cells.findLast(Boolean))}${name ? ` in ${quoteCell(name)}` : ""}`;
-  const more = sheet.header && { columns: sheet.header };
-  const hint = !sheet.header && sheet.sample.length === 1 && filled.length > 1 ? " Its only row may be a header." : "";
-  rejectFile(`No vectors were found: the file has no columns of numbers or lists, only ${example}.${hint}`, more);
+  const problemDetails = sheet.header && { columns: sheet.header };
+  const hint =
+    !sheet.header && sheet.sample.length === 1 && filledColumns.length > 1 ? " Its only row may be a header." : "";
+  rejectFile(
+    `No vectors were found: the file has no columns of numbers or lists, only ${example}.${hint}`,
+    problemDetails,
+  );
 }
 
 /** Decides on the table with the vectors, and on its columns. */
-export function decideColumns(all: readonly SheetSurvey[], choices: VectorReadOptions): ColumnDecision {
+export function decideColumns(allSurveys: readonly SheetSurvey[], choices: VectorReadOptions): ColumnDecision {
   const { idColumn, vectorColumns, queries = false, dimension } = choices;
   const idsOf = (survey: SheetSurvey): IdChoice => {
     const id = idColumn === undefined ? undefined : findRequestedIdColumn(survey, idColumn, choices);
     return id === undefined ? guessIdColumn(survey) : { id };
   };
-  const ids = new Map(all.map((survey) => [survey, idsOf(survey)]));
+  const ids = new Map(allSurveys.map((survey) => [survey, idsOf(survey)]));
   // A file of queries often has only vectors. The number of its columns is then the dimension of the data.
-  const plain = all.flatMap((survey) => {
+  const numeric = allSurveys.flatMap((survey) => {
     const vector = numberColumns(survey);
     const isPlain = queries && vector.length === dimension && survey.columns.every(({ kind }) => kind !== "list");
-    return isPlain && all.length === 1 ? [{ survey, vector, rank: 0, length: 0 }] : [];
+    return isPlain && allSurveys.length === 1 ? [{ survey, vector, rank: 0, length: 0 }] : [];
   });
-  const given =
-    plain.length > 0 || vectorColumns === undefined ? plain : findRequestedVectorColumns(all, vectorColumns, choices);
+  const requested =
+    numeric.length > 0 || vectorColumns === undefined
+      ? numeric
+      : findRequestedVectorColumns(allSurveys, vectorColumns, choices);
   // The option may also name a table. It describes the data file, so a query file need not match it.
-  const tables = all.filter(
+  const tables = allSurveys.filter(
     ({ sheet }) => vectorColumns !== undefined && matchesNameSuffix("", vectorColumns, sheet.path),
   );
-  if (vectorColumns !== undefined && given.length + tables.length === 0 && !queries)
-    rejectUnknownColumn("vector-columns", vectorColumns, all);
-  const guessed = (tables.length > 0 ? tables : all).flatMap((survey) =>
-    given.length > 0 ? [] : findVectorCandidates(survey, ids.get(survey)?.id),
+  if (vectorColumns !== undefined && requested.length + tables.length === 0 && !queries)
+    rejectUnknownColumn("vector-columns", vectorColumns, allSurveys);
+  const guessedCandidates = (tables.length > 0 ? tables : allSurveys).flatMap((survey) =>
+    requested.length > 0 ? [] : findVectorCandidates(survey, ids.get(survey)?.id),
   );
-  if (all[0] !== undefined && given.length + guessed.length === 0) rejectNoVectors(all[0]);
-  const chosen = chooseVector([...given, ...guessed], queries || tables.length > 0);
-  const { survey } = chosen;
-  const vector = orderVectorColumns(chosen, given.length === 0);
-  const found = ids.get(survey) ?? {};
-  const isGiven = found.id !== undefined && found.mostRepeats === undefined;
+  if (allSurveys[0] !== undefined && requested.length + guessedCandidates.length === 0) rejectNoVectors(allSurveys[0]);
+  const chosenVector = chooseVector([...requested, ...guessedCandidates], queries || tables.length > 0);
+  const { survey } = chosenVector;
+  const vector = orderVectorColumns(chosenVector, requested.length === 0);
+  const idChoice = ids.get(survey) ?? {};
+  const isGiven = idChoice.id !== undefined && idChoice.mostRepeats === undefined;
   if (idColumn !== undefined && !isGiven && !queries) rejectUnknownColumn("id-column", idColumn, [survey]);
-  const isInVector = found.id !== undefined && vector.includes(found.id);
+  const isInVector = idChoice.id !== undefined && vector.includes(idChoice.id);
   if (isInVector && isGiven && !queries) rejectFile(`Column ${idColumn} cannot be the id and part of the vector.`);
-  const choice = isInVector || plain.length > 0 ? {} : found;
+  const choice = isInVector || numeric.length > 0 ? {} : idChoice;
   const { id, mostRepeats, note }: IdChoice = choice;
-  const taken = new Set([id, ...vector, survey.sheet.fields && survey.columns[survey.sheet.keys?.column ?? -1]]);
-  const free = survey.columns.filter((column) => isLabel(column) && !taken.has(column));
-  const text = choices.model === undefined ? readableTextColumn(free, choice) : textColumn(free, choice);
+  const usedColumns = new Set([id, ...vector, survey.sheet.fields && survey.columns[survey.sheet.keys?.column ?? -1]]);
+  const freeColumns = survey.columns.filter((column) => isLabel(column) && !usedColumns.has(column));
+  const text = choices.model === undefined ? readableTextColumn(freeColumns, choice) : textColumn(freeColumns, choice);
   const idSource =
     id && mostRepeats !== undefined ? { name: describeColumn(id), mostRepeats, areTexts: !text } : undefined;
-  const notes = [...(note === undefined ? [] : [note]), ...vectorNotes(chosen, id, given.length === 0)];
+  const notes = [...(note === undefined ? [] : [note]), ...vectorNotes(chosenVector, id, requested.length === 0)];
   // A column with a text-like name may be blank only within the sample.
-  const blank = survey.columns.filter((it) => it.kind === "empty" && textNameRank(it.name) >= 0 && !taken.has(it));
+  const blank = survey.columns.filter(
+    (column) => column.kind === "empty" && textNameRank(column.name) >= 0 && !usedColumns.has(column),
+  );
   return { sheet: survey.sheet, vector, id, idSource, texts: text ? [text] : blank, textOf: cellLabel, notes };
 }

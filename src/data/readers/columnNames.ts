@@ -19,11 +19,11 @@ export function normalizeColumnName(name: string): string {
   return toAlphanumeric(name.slice(name.lastIndexOf(".") + 1));
 }
 
-/** True if the name has the spelling `wanted`, in the singular or plural. */
-export function matchesColumnName(name: string | undefined, wanted: string): boolean {
+/** True if the name has the spelling `expectedName`, in the singular or plural. */
+export function matchesColumnName(name: string | undefined, expectedName: string): boolean {
   if (name === undefined) return false;
-  const plain = normalizeColumnName(name);
-  return plain === wanted || plain === `${wanted}s`;
+  const normalized = normalizeColumnName(name);
+  return normalized === expectedName || normalized === `${expectedName}s`;
 }
 
 /** The position of a name among those for texts; -1 if it is none of them. */
@@ -58,19 +58,19 @@ export function trailingNumber(name = ""): number {
 
 /** The evidence in a name that its column or field has vectors, from 0 (strong) to 4 (none). */
 export function vectorNameRank(name: string): number {
-  const plain = name.trim().toLowerCase();
-  if (plain === "embedding") return 0;
-  if (plain === "vector") return 1;
-  if (/^(?:embeddings|vectors|values|float)$/.test(plain)) return 2;
-  return /emb|vec|^v$/.test(plain) && !/sparse/.test(plain) ? 3 : 4;
+  const normalized = name.trim().toLowerCase();
+  if (normalized === "embedding") return 0;
+  if (normalized === "vector") return 1;
+  if (/^(?:embeddings|vectors|values|float)$/.test(normalized)) return 2;
+  return /emb|vec|^v$/.test(normalized) && !/sparse/.test(normalized) ? 3 : 4;
 }
 
 /** Positions of names with a number at their end, such as v0, v1, v2, grouped by the part before the number. */
 export function groupsByPrefix(names: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const groups = new Map<string, number[]>();
-  for (const [at, name] of names.entries()) {
+  for (const [index, name] of names.entries()) {
     const prefix = name.replace(/(?<!\d)\d+$/, "");
-    if (prefix !== name) (groups.get(prefix) ?? groups.set(prefix, []).get(prefix))?.push(at);
+    if (prefix !== name) (groups.get(prefix) ?? groups.set(prefix, []).get(prefix))?.push(index);
   }
   return groups;
 }
@@ -80,8 +80,8 @@ export function parseColumnRange(
   text: string,
   find: (name: string) => number | undefined,
 ): readonly number[] | undefined {
-  for (let at = text.indexOf("-"); at >= 0; at = text.indexOf("-", at + 1)) {
-    const [from, to = -1] = [find(text.slice(0, at)), find(text.slice(at + 1))];
+  for (let index = text.indexOf("-"); index >= 0; index = text.indexOf("-", index + 1)) {
+    const [from, to = -1] = [find(text.slice(0, index)), find(text.slice(index + 1))];
     if (from !== undefined && to >= from) return Array.from({ length: to - from + 1 }, (_, step) => from + step);
   }
   return undefined;

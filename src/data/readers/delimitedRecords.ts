@@ -20,43 +20,54 @@ const CARRIAGE_RETURN = 13;
 const TAB = 9;
 export const WHITESPACE_BYTES = [32, 9, 10, 11, 12, 13];
 
-/** The position after the quoted cell that begins at `at`; -1 when the cell is not closed. */
-function quotedEnd(bytes: Uint8Array, at: number): number {
+/** The position after the quoted cell that begins at `offset`; -1 when the cell is not closed. */
+function quotedEnd(bytes: Uint8Array, offset: number): number {
   for (;;) {
-    at = bytes.indexOf(QUOTE, at + 1);
-    if (at < 0) return -1;
-    if (bytes[at + 1] !== QUOTE) return at + 1;
-    at += 1;
+    offset = bytes.indexOf(QUOTE, offset + 1);
+    if (offset < 0) return -1;
+    if (bytes[offset + 1] !== QUOTE) return offset + 1;
+    offset += 1;
   }
 }
 
 /** The end of a record with quoted cells, which may contain line ends. */
-function quotedRecordEnd(bytes: Uint8Array, start: number, separator: number, newLine: number, place: string): number {
+function quotedRecordEnd(
+  bytes: Uint8Array,
+  start: number,
+  separator: number,
+  newLine: number,
+  location: string,
+): number {
   let end = start - 1;
-  for (let at = start; ; ) {
+  for (let offset = start; ; ) {
     // The next line end is searched only if a quoted cell went beyond the line end that was found last.
-    if (end < at) {
-      const found = bytes.indexOf(newLine, at);
-      end = found < 0 ? bytes.length : found;
+    if (end < offset) {
+      const lineEnd = bytes.indexOf(newLine, offset);
+      end = lineEnd < 0 ? bytes.length : lineEnd;
     }
-    const quote = bytes.indexOf(QUOTE, at);
+    const quote = bytes.indexOf(QUOTE, offset);
     if (quote < 0 || quote > end) return end;
-    at = quote + 1;
+    offset = quote + 1;
     // A quotation mark in the middle of a cell is text.
     if (quote > start && bytes[quote - 1] !== separator) continue;
-    at = quotedEnd(bytes, quote);
-    if (at < 0) rejectFile(`${place}: the quote at byte ${quote} is never closed; the file may be truncated.`);
-    let after = at;
-    while (newLine === LINE_FEED && bytes[after] === CARRIAGE_RETURN) after += 1;
-    if (at < bytes.length && bytes[at] !== separator && after < bytes.length && bytes[after] !== newLine) {
-      rejectFile(`${place}: the cell should end after the quote at byte ${at - 1}.`);
+    offset = quotedEnd(bytes, quote);
+    if (offset < 0) rejectFile(`${location}: the quote at byte ${quote} is never closed; the file may be truncated.`);
+    let afterQuote = offset;
+    while (newLine === LINE_FEED && bytes[afterQuote] === CARRIAGE_RETURN) afterQuote += 1;
+    if (
+      offset < bytes.length &&
+      bytes[offset] !== separator &&
+      afterQuote < bytes.length &&
+      bytes[afterQuote] !== newLine
+    ) {
+      rejectFile(`${location}: the cell should end after the quote at byte ${offset - 1}.`);
     }
   }
 }
 
 /** True if a record has no other bytes than these. */
-export function containsOnlyBytes(bytes: Uint8Array, { start, end }: Span, allowed: readonly number[]): boolean {
-  while (start < end && allowed.includes(bytes[start] ?? 0)) start += 1;
+export function containsOnlyBytes(bytes: Uint8Array, { start, end }: Span, allowedBytes: readonly number[]): boolean {
+  while (start < end && allowedBytes.includes(bytes[start] ?? 0)) start += 1;
   return start === end;
 }
 
@@ -90,26 +101,26 @@ export function* scanRecords(
   let { line } = from;
   let row = 1;
   for (let start = from.start; start < bytes.length; ) {
-    const found = bytes.indexOf(newLine, start);
-    let end = found < 0 ? bytes.length : found;
-    const first = line;
+    const lineEnd = bytes.indexOf(newLine, start);
+    let end = lineEnd < 0 ? bytes.length : lineEnd;
+    const firstLine = line;
     if (quote >= 0 && quote < end) {
       end = quotedRecordEnd(bytes, start, separator, newLine, formatRowLocation(row, line));
       quote = bytes.indexOf(QUOTE, end);
-      for (let at = found; at >= 0 && at < end; at = bytes.indexOf(newLine, at + 1)) line += 1;
+      for (let offset = lineEnd; offset >= 0 && offset < end; offset = bytes.indexOf(newLine, offset + 1)) line += 1;
     }
-    const next = end + 1;
+    const nextStart = end + 1;
     // Python's csv module can end lines with CR CR LF on Windows.
     while (end > start && bytes[end - 1] === CARRIAGE_RETURN) end -= 1;
     if (
       !containsOnlyBytes(bytes, { start, end }, WHITESPACE_BYTES) ||
       (separator === TAB && bytes.subarray(start, end).includes(TAB))
     ) {
-      yield { start, end, line: first };
+      yield { start, end, line: firstLine };
       row += 1;
     }
     line += 1;
-    start = next;
+    start = nextStart;
   }
 }
 
@@ -121,7 +132,7 @@ const SEPARATOR_PLACEHOLDER = "\0";
 /** Matches a cell between blanks, with its quotation marks. R writes a backslash before quotation marks inside. */
 const BLANK_CELL = /"[^"\\]*(?:(?:\\.|"")[^"\\]*)*"(?![^ \t])|[^ \t]+/g;
 
-function unquoted(cell: string): string {
+function unquote(cell: string): string {
   return /^".*"$/s.test(cell) ? cell.slice(1, -1).replace(/""|\\"/g, '"') : cell;
 }
 
@@ -132,9 +143,9 @@ export function createCellSplitter({
   padded,
 }: CsvDialect): (text: string) => readonly string[] {
   const format = dsvFormat(separator);
-  const parted = (line: string) => {
+  const splitLine = (line: string) => {
     const text = padded ? line.replace(new RegExp(`("[^"]*")|(${separator}) +`, "g"), "$1$2") : line;
-    if (separator === " " && quotes) return (text.match(BLANK_CELL) ?? []).map(unquoted);
+    if (separator === " " && quotes) return (text.match(BLANK_CELL) ?? []).map(unquote);
     if (separator === " ") return text.split(/[ \t]+/).filter((cell) => cell !== "");
     if (quotes && text.includes('"')) return format.parseRows(text)[0] ?? [""];
     // Tables drawn with bars have blanks around the text.
@@ -142,18 +153,20 @@ export function createCellSplitter({
   };
   return (text) => {
     // Some files have a colon between a word and its vector.
-    const open = separator === " " ? text.replace(/[:=]\s+(?=\[\s*[-+.\d])/, " ") : text;
-    if (!lists) return parted(open);
-    const held = open.replace(BRACKETED_LIST, (list) => list.replaceAll(separator, SEPARATOR_PLACEHOLDER));
-    return parted(held).map((cell) => cell.replaceAll(SEPARATOR_PLACEHOLDER, separator));
+    const withoutColon = separator === " " ? text.replace(/[:=]\s+(?=\[\s*[-+.\d])/, " ") : text;
+    if (!lists) return splitLine(withoutColon);
+    const protectedText = withoutColon.replace(BRACKETED_LIST, (list) =>
+      list.replaceAll(separator, SEPARATOR_PLACEHOLDER),
+    );
+    return splitLine(protectedText).map((cell) => cell.replaceAll(SEPARATOR_PLACEHOLDER, separator));
   };
 }
 
 /** The text of a record up to its first separator. The other cells are not decoded. */
 export function firstCellText(bytes: Uint8Array, { start, end }: Span, { separator, quotes }: CsvDialect): string {
-  const [blanks, mark] = [separator === " ", separator.charCodeAt(0)];
-  while (blanks && isSpace(bytes[start]) && start < end) start += 1;
-  let at = quotes && bytes[start] === QUOTE ? Math.max(start, quotedEnd(bytes, start)) : start;
-  while (at < end && !(bytes[at] === mark || (blanks && bytes[at] === TAB))) at += 1;
-  return tryDecodeUtf8(bytes, { start, end: at }) ?? "";
+  const [isSpaced, separatorByte] = [separator === " ", separator.charCodeAt(0)];
+  while (isSpaced && isSpace(bytes[start]) && start < end) start += 1;
+  let offset = quotes && bytes[start] === QUOTE ? Math.max(start, quotedEnd(bytes, start)) : start;
+  while (offset < end && !(bytes[offset] === separatorByte || (isSpaced && bytes[offset] === TAB))) offset += 1;
+  return tryDecodeUtf8(bytes, { start, end: offset }) ?? "";
 }

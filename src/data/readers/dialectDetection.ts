@@ -35,10 +35,10 @@ export function mostFrequent(values: readonly number[]): number | undefined {
   return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** Calls `take` on each record until it returns true. Returns false on a quoting error. */
-export function takesRecords(records: Iterable<TextLine>, take: (record: TextLine) => boolean): boolean {
+/** Calls `onRecord` on each record until it returns true. Returns false on a quoting error. */
+export function takesRecords(records: Iterable<TextLine>, onRecord: (record: TextLine) => boolean): boolean {
   try {
-    for (const record of records) if (take(record)) break;
+    for (const record of records) if (onRecord(record)) break;
     return true;
   } catch (error) {
     if (error instanceof VectorFileError) return false;
@@ -65,24 +65,26 @@ function digitsIn(cells: readonly string[]): number {
 type KindOf = (cell: string) => CellKind;
 
 /**
- * Splits the first records in one style. `digits` counts the digits in numbers and lists, and `plain` those in numbers
- * alone. `share` is the fraction of records with the usual number of cells: several, or a single list in brackets.
+ * Splits the first records in one style. `digits` counts the digits in numbers and lists, and `plainDigits` those in numbers
+ * alone. `evenRowShare` is the fraction of records with the usual number of cells: several, or a single list in brackets.
  */
 function scoreDialect(bytes: Uint8Array, style: CsvDialect, from: TextLine, kindOf: KindOf) {
   const rows = firstTexts(bytes, style, from).map(createCellSplitter(style));
   const width = mostFrequent(rows.map((row) => row.length)) ?? 0;
   const isPlain = (cell: string) => parseCellNumber(cell) !== undefined || hasDecimalComma(cell);
-  const others = rows.flat().filter((cell) => !isPlain(cell) && !cell.includes("\t"));
-  const [lists = [], bare = []] = ["list", "bare"].map((kind) => others.filter((cell) => kindOf(cell) === kind));
-  const plain = digitsIn(rows.flat().filter(isPlain));
-  const share =
+  const otherCells = rows.flat().filter((cell) => !isPlain(cell) && !cell.includes("\t"));
+  const [lists = [], bareLists = []] = ["list", "bare"].map((kind) =>
+    otherCells.filter((cell) => kindOf(cell) === kind),
+  );
+  const plainDigits = digitsIn(rows.flat().filter(isPlain));
+  const evenRowShare =
     width > 1 || lists.length * 2 >= rows.length ? rows.filter((row) => row.length === width).length / rows.length : 0;
   return {
     style,
-    plain,
-    share,
+    plain: plainDigits,
+    share: evenRowShare,
     hasLists: width > 1 && lists.length * 2 >= rows.length,
-    digits: plain + digitsIn([...lists, ...bare]),
+    digits: plainDigits + digitsIn([...lists, ...bareLists]),
   };
 }
 
@@ -91,25 +93,29 @@ function isBlankedCommas(row: readonly string[]): boolean {
   return row.filter(hasDecimalComma).length > 1 && !row.some(hasDecimalPoint);
 }
 
-const QUOTED = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
-const QUOTED_FIRST = new RegExp(`^[ \\t]*${QUOTED}[ \\t]`);
-const ALL_QUOTED = new RegExp(`^[ \\t]*(?:${QUOTED}[ \\t]*)+$`);
+const QUOTED_PATTERN = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
+const QUOTED_FIRST = new RegExp(`^[ \\t]*${QUOTED_PATTERN}[ \\t]`);
+const ALL_QUOTED = new RegExp(`^[ \\t]*(?:${QUOTED_PATTERN}[ \\t]*)+$`);
 
 /** True if quotation marks enclose cells between blanks, as R writes them. In word vectors they are text. */
 function quotesBetweenBlanks(lines: readonly string[]): boolean {
-  const [first = "", ...rest] = lines;
-  return rest.length > 0 && rest.every((line) => QUOTED_FIRST.test(line) || ALL_QUOTED.test(first));
+  const [firstLine = "", ...laterLines] = lines;
+  return laterLines.length > 0 && laterLines.every((line) => QUOTED_FIRST.test(line) || ALL_QUOTED.test(firstLine));
 }
 
 function styleFor(separator: string, bytes: Uint8Array, from: TextLine, lines: readonly string[]): CsvDialect {
-  const bare = lines.map((line) => (line.includes('"') ? line.replace(/"[^"]*"/g, "") : line));
-  const withLists = bare.filter((line) => (line.match(BRACKETED_LIST) ?? []).some((list) => list.includes(separator)));
-  const lists = withLists.length * 2 >= lines.length;
-  const padded = bare.every((line) => line.split(separator).every((cell, at) => at === 0 || /^(?: |$)/.test(cell)));
+  const unquotedLines = lines.map((line) => (line.includes('"') ? line.replace(/"[^"]*"/g, "") : line));
+  const withLists = unquotedLines.filter((line) =>
+    (line.match(BRACKETED_LIST) ?? []).some((list) => list.includes(separator)),
+  );
+  const hasLists = withLists.length * 2 >= lines.length;
+  const isPadded = unquotedLines.every((line) =>
+    line.split(separator).every((cell, index) => index === 0 || /^(?: |$)/.test(cell)),
+  );
   // Programs quote cells that contain their commas or semicolons. Between tabs, a quotation mark is often just text.
-  if (separator === "," || separator === ";") return { separator, quotes: true, lists, padded };
-  if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), lists };
-  const style = { separator, quotes: true, lists };
+  if (separator === "," || separator === ";") return { separator, quotes: true, lists: hasLists, padded: isPadded };
+  if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), lists: hasLists };
+  const style = { separator, quotes: true, lists: hasLists };
   return { ...style, quotes: bytes.includes(QUOTE) && takesRecords(scanRecords(bytes, style, from), () => false) };
 }
 
@@ -119,13 +125,13 @@ export function detectQuoting(bytes: Uint8Array, from: TextLine, separator: stri
 }
 
 /**
- * Detects how cells are written, starting at the line `from`. `said` is a separator named by the file or the user. With
+ * Detects how cells are written, starting at the line `from`. `declaredSeparator` is a separator named by the file or the user. With
  * `prefersEvenSplit`, a separator wins if it splits the header and every row alike, and leaves their lists whole.
  */
 export function detectCsvDialect(
   bytes: Uint8Array,
   from: TextLine,
-  said: string | undefined,
+  declaredSeparator: string | undefined,
   kindOf: KindOf,
   prefersEvenSplit: boolean,
 ): CsvDialect {
@@ -133,32 +139,32 @@ export function detectCsvDialect(
   const lines = firstTexts(bytes, blanks, from);
   const occurs = (separator: string) => lines.some((line) => line.includes(separator));
   const style = (separator: string) => styleFor(separator, bytes, from, lines);
-  if (said !== undefined) return style(said);
+  if (declaredSeparator !== undefined) return style(declaredSeparator);
   // The first record may be a header. If every line has a tab or a semicolon, that is the separator, not the blanks.
   const rows = lines.slice(lines.length > 1 ? 1 : 0);
-  const parting = ["\t", ";"].find((separator) => lines.every((line) => line.includes(separator)));
-  if (parting === undefined && rows.map(createCellSplitter(blanks)).every(isBlankedCommas)) return style(" ");
-  const found = CANDIDATE_SEPARATORS.filter(occurs).map(style);
+  const commonSeparator = ["\t", ";"].find((separator) => lines.every((line) => line.includes(separator)));
+  if (commonSeparator === undefined && rows.map(createCellSplitter(blanks)).every(isBlankedCommas)) return style(" ");
+  const dialects = CANDIDATE_SEPARATORS.filter(occurs).map(style);
   // A tab that does not occur makes each line one cell, which may be a list.
-  const trials = [...found, { separator: "\t", quotes: false }]
-    .map((each) => scoreDialect(bytes, each, from, kindOf))
+  const trials = [...dialects, { separator: "\t", quotes: false }]
+    .map((dialect) => scoreDialect(bytes, dialect, from, kindOf))
     .filter(({ digits, share }) => digits > 0 && share >= 0.5)
     .sort((a, b) => b.digits * b.share - a.digits * a.share || b.plain - a.plain);
-  const even = prefersEvenSplit ? trials.find(({ share, hasLists }) => share === 1 && hasLists) : undefined;
-  const best = even ?? trials[0];
-  if (best !== undefined) return best.style;
-  return scoreDialect(bytes, style(" "), from, kindOf).digits > 0 ? style(" ") : style(parting ?? ",");
+  const evenTrial = prefersEvenSplit ? trials.find(({ share, hasLists }) => share === 1 && hasLists) : undefined;
+  const bestTrial = evenTrial ?? trials[0];
+  if (bestTrial !== undefined) return bestTrial.style;
+  return scoreDialect(bytes, style(" "), from, kindOf).digits > 0 ? style(" ") : style(commonSeparator ?? ",");
 }
 
 /** True if several columns have decimal commas, and no number has a decimal point. */
 export function haveDecimalCommas(sample: readonly (readonly string[])[]): boolean {
   if (sample.some((row) => row.some(hasDecimalPoint))) return false;
-  const hasCommas = (_: unknown, at: number) => {
-    const others = sample
-      .map((row) => row[at] ?? "")
+  const hasCommas = (_: unknown, index: number) => {
+    const textCells = sample
+      .map((row) => row[index] ?? "")
       .filter((cell) => cell.trim() !== "" && parseCellNumber(cell) === undefined);
     // A column may have one text, its name, beside its numbers.
-    return others.length > 0 && others.filter(hasDecimalComma).length * 2 >= others.length;
+    return textCells.length > 0 && textCells.filter(hasDecimalComma).length * 2 >= textCells.length;
   };
   return Array.from({ length: Math.max(0, ...sample.map((row) => row.length)) }).filter(hasCommas).length > 1;
 }

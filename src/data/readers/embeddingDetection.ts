@@ -83,9 +83,9 @@ function isEmbeddingList(column: SheetColumn): boolean {
 
 /** Judges one column of lists, or several columns of numbers, by their names and their first cells. */
 export function looksLikeEmbedding({ sheet, columns }: SheetSurvey, vector: readonly SheetColumn[]): boolean {
-  const [first] = vector;
-  if (first === undefined || sheet.form === "matrix") return true;
-  if (vector.length === 1) return !isNumeric(first.kind) && isEmbeddingList(first);
+  const [firstColumn] = vector;
+  if (firstColumn === undefined || sheet.form === "matrix") return true;
+  if (vector.length === 1) return !isNumeric(firstColumn.kind) && isEmbeddingList(firstColumn);
   const texts = columns.filter(({ kind }) => kind === "text");
   const hasQuantities = vector.some(({ name }) => isQuantityName(name));
   if (vector.length >= WIDE_TABLE_MIN_COLUMNS) return !hasQuantities || texts.length < CATALOGUE_TEXT_COLUMNS;

@@ -14,17 +14,17 @@ function encodingFromBom(bytes: Uint8Array): string | undefined {
 
 /** True for UTF-16 without a byte order mark: there every other byte of Latin text is zero, and no other. */
 function looksLikeUtf16(bytes: Uint8Array): boolean {
-  const first = [...bytes.subarray(0, 64)];
-  const zerosFrom = (start: number) => first.filter((byte, at) => byte === 0 && at % 2 === start).length;
-  return first.length >= 4 && Math.abs(zerosFrom(0) - zerosFrom(1)) * 3 > first.length;
+  const head = [...bytes.subarray(0, 64)];
+  const zerosFrom = (start: number) => head.filter((byte, index) => byte === 0 && index % 2 === start).length;
+  return head.length >= 4 && Math.abs(zerosFrom(0) - zerosFrom(1)) * 3 > head.length;
 }
 
 /** True if the first bytes are no text: they have control characters, and are neither UTF-8 nor UTF-16. */
 export function isBinary(bytes: Uint8Array, { encoding = "" }: VectorReadOptions): boolean {
   if (encodingFromBom(bytes) !== undefined || looksLikeUtf16(bytes) || /16/.test(encoding)) return false;
-  const first = bytes.subarray(0, 1 << 12);
-  const controls = first.filter((byte) => byte < 9).length;
-  return controls > 0 && (controls * 4 > first.length || new TextDecoder().decode(first).split("\ufffd").length > 3);
+  const head = bytes.subarray(0, 1 << 12);
+  const controls = head.filter((byte) => byte < 9).length;
+  return controls > 0 && (controls * 4 > head.length || new TextDecoder().decode(head).split("\ufffd").length > 3);
 }
 
 function refuseText(message: string): never {
@@ -46,26 +46,26 @@ function decodeAsCodePoints(bytes: Uint8Array): string {
 
 /** Converts text to UTF-8. A byte order mark takes precedence over the user's choice of encoding. */
 export function asUtf8(bytes: Uint8Array, { encoding, queries = false, isLatin1 }: VectorReadOptions): Uint8Array {
-  const named = encodingFromBom(bytes) ?? encoding;
-  if (named === undefined && looksLikeUtf16(bytes)) {
+  const declaredEncoding = encodingFromBom(bytes) ?? encoding;
+  if (declaredEncoding === undefined && looksLikeUtf16(bytes)) {
     refuseText("The file seems to be UTF-16 without a byte order mark: choose the encoding utf-16le or utf-16be.");
   }
-  const decoder = decoderOf(named ?? "utf-8");
+  const decoder = decoderOf(declaredEncoding ?? "utf-8");
   // The chosen encoding applies to the data file. A query file may already be UTF-8.
   if (decoder.encoding === "utf-8" || (queries && tryDecodeUtf8(bytes) !== undefined)) return bytes;
   // Some versions of Node decode windows-1252 as Latin-1 unless the decoder has streamed.
   decoder.decode(new Uint8Array(), { stream: true });
   const pieces: Uint8Array[] = [];
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+  for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
     try {
-      const chunk = bytes.subarray(at, at + CHUNK_BYTES);
+      const chunk = bytes.subarray(offset, offset + CHUNK_BYTES);
       const text =
         isLatin1 && decoder.encoding === "windows-1252"
           ? decodeAsCodePoints(chunk)
-          : decoder.decode(chunk, { stream: at + CHUNK_BYTES < bytes.length });
+          : decoder.decode(chunk, { stream: offset + CHUNK_BYTES < bytes.length });
       pieces.push(new TextEncoder().encode(text));
     } catch {
-      refuseText(`The file is not ${decoder.encoding} text: there is an invalid character after byte ${at}.`);
+      refuseText(`The file is not ${decoder.encoding} text: there is an invalid character after byte ${offset}.`);
     }
   }
   return concatBytes(pieces);

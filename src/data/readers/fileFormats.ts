@@ -25,23 +25,27 @@ import {
 /** The steps in which reading vectors differs from reading texts. */
 export interface ContentReader<Result> {
   readonly kind: "vectors" | "texts";
-  /** Finds the tables in UTF-8 text. `ending` is the file's extension. */
-  findSheets(text: Uint8Array, ending: string, choices: VectorReadOptions): readonly Sheet[];
+  /** Finds the tables in UTF-8 text. `extension` is the file's extension. */
+  findSheets(text: Uint8Array, extension: string, choices: VectorReadOptions): readonly Sheet[];
   readSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<Result>;
   /** Handles a format that has no sheets. */
-  readMatrix(read: () => ReadTable | Promise<ReadTable>): Promise<Result>;
+  readMatrix(readTable: () => ReadTable | Promise<ReadTable>): Promise<Result>;
 }
 
-type Read = <Result>(bytes: Uint8Array, choices: VectorReadOptions, content: ContentReader<Result>) => Promise<Result>;
+type Reader = <Result>(
+  bytes: Uint8Array,
+  choices: VectorReadOptions,
+  content: ContentReader<Result>,
+) => Promise<Result>;
 
 function wrapMatrixReader(
-  read: (bytes: Uint8Array, choices: VectorReadOptions) => ReadTable | Promise<ReadTable>,
-): Read {
-  return (bytes, choices, content) => content.readMatrix(() => read(bytes, choices));
+  readTable: (bytes: Uint8Array, choices: VectorReadOptions) => ReadTable | Promise<ReadTable>,
+): Reader {
+  return (bytes, choices, content) => content.readMatrix(() => readTable(bytes, choices));
 }
 
 /** Wraps a reader that uses a library: an error of the library becomes a refusal of the file. */
-function wrapLibraryReader(sheetOf: (bytes: Uint8Array) => Promise<Sheet>): Read {
+function wrapLibraryReader(sheetOf: (bytes: Uint8Array) => Promise<Sheet>): Reader {
   return async (bytes, choices, content) => {
     try {
       return await content.readSheets([await sheetOf(bytes)], choices);
@@ -52,7 +56,7 @@ function wrapLibraryReader(sheetOf: (bytes: Uint8Array) => Promise<Sheet>): Read
   };
 }
 
-const READERS_BY_SIGNATURE: readonly (readonly [signature: string, read: Read])[] = [
+const READERS_BY_SIGNATURE: readonly (readonly [signature: string, read: Reader])[] = [
   ["\x93NUMPY", wrapMatrixReader(readNpy)],
   ["PK\x03\x04", (bytes, choices, content) => content.readSheets(readNpzSheets(bytes, choices), choices)],
   ["PAR1\x15", wrapLibraryReader(parquetSheet)],
@@ -64,7 +68,7 @@ const READERS_BY_SIGNATURE: readonly (readonly [signature: string, read: Read])[
  * Formats that start with a count and have no signature. Also covers old Arrow streams and files with a damaged
  * signature.
  */
-const READERS_BY_EXTENSION = new Map<string, Read>([
+const READERS_BY_EXTENSION = new Map<string, Reader>([
   ["fvecs", wrapMatrixReader((...file) => readVecs("f4", ...file))],
   ["bvecs", wrapMatrixReader((...file) => readVecs("u1", ...file))],
   ["fbin", wrapMatrixReader((...file) => readBin("f4", ...file))],
@@ -72,7 +76,7 @@ const READERS_BY_EXTENSION = new Map<string, Read>([
   ["u8bin", wrapMatrixReader((...file) => readBin("u1", ...file))],
   ["i8bin", wrapMatrixReader((...file) => readBin("i1", ...file))],
   ["parquet", wrapLibraryReader(parquetSheet)],
-  ...["arrow", "feather", "ipc"].map((ending) => [ending, wrapLibraryReader(arrowSheet)] as const),
+  ...["arrow", "feather", "ipc"].map((extension) => [extension, wrapLibraryReader(arrowSheet)] as const),
 ]);
 
 /** The beginning of a text file without leading comments, so that the JSON parser is the one to report them. */
@@ -89,22 +93,22 @@ async function read<Result>(
   content: ContentReader<Result>,
 ): Promise<Result> {
   if (bytes.length === 0) rejectFile("The file is empty: it ends at byte 0.");
-  const ending = fileExtension(name.replace(/\.gz$/i, ""));
-  const named = READERS_BY_EXTENSION.get(ending);
+  const extension = fileExtension(name.replace(/\.gz$/i, ""));
+  const readerByExtension = READERS_BY_EXTENSION.get(extension);
   // A count has 0 as its fourth byte, and may begin like a signature by chance.
-  if (named !== undefined && !bytes[3] && !hasSignature(bytes, `${GZIP_SIGNATURE}\x08`))
-    return named(bytes, choices, content);
+  if (readerByExtension !== undefined && !bytes[3] && !hasSignature(bytes, `${GZIP_SIGNATURE}\x08`))
+    return readerByExtension(bytes, choices, content);
   if (hasSignature(bytes, GZIP_SIGNATURE)) return read(...unpackGzip(name, bytes), choices, content);
   const foreign = detectUnsupportedFormat(bytes);
   // Lines such as "Q: When?" look like YAML.
-  const isProse = foreign === "YAML" && content.kind === "texts" && ending === "txt";
+  const isProse = foreign === "YAML" && content.kind === "texts" && extension === "txt";
   const advice = foreign?.includes("RTF") ? "save it as plain text" : EXPORT_ADVICE;
   if (foreign !== undefined && !isProse) rejectFile(`The file is ${foreign}, which cannot be read: ${advice}.`);
-  const [, signed] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
-  if (signed !== undefined) return signed(bytes, choices, content);
+  const [, readerBySignature] = READERS_BY_SIGNATURE.find(([signature]) => hasSignature(bytes, signature)) ?? [];
+  if (readerBySignature !== undefined) return readerBySignature(bytes, choices, content);
   if (!isBinary(bytes, choices))
-    return content.readSheets(content.findSheets(asUtf8(bytes, choices), ending, choices), choices);
-  if (named !== undefined) return named(bytes, choices, content);
+    return content.readSheets(content.findSheets(asUtf8(bytes, choices), extension, choices), choices);
+  if (readerByExtension !== undefined) return readerByExtension(bytes, choices, content);
   // The texts in a dump of MySQL may be bytes.
   const sheets =
     readSqlDumpSheets(bytes) ?? rejectFile(`The file is binary, in a format that cannot be read: ${EXPORT_ADVICE}.`);
@@ -119,9 +123,9 @@ export async function readFileContent<Result extends object>(
   content: ContentReader<Result>,
 ): Promise<ReadResult<Result>> {
   // In Node the bytes may be a Buffer. Its `slice` shares memory, while the `slice` of a Uint8Array copies.
-  const plain = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const plainBytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   try {
-    return { ok: true, ...(await read(name, plain, choices, content)) };
+    return { ok: true, ...(await read(name, plainBytes, choices, content)) };
   } catch (error) {
     if (!(error instanceof VectorFileError)) throw error;
     // A message may quote names from the file, which can contain line breaks and other control characters.

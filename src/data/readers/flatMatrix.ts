@@ -43,13 +43,14 @@ export function splitFlatMatrix(object: JsonObject): JsonObject {
 }
 
 function splitField(object: JsonObject, name: string): readonly (readonly number[])[] | undefined {
-  const flat = childAt(object, name);
-  if (typeof flat !== "string" && !(Array.isArray(flat) && cellNumber(flat[0]) !== undefined)) return undefined;
+  const flatValues = childAt(object, name);
+  if (typeof flatValues !== "string" && !(Array.isArray(flatValues) && cellNumber(flatValues[0]) !== undefined))
+    return undefined;
   const dimension = findDimension(object);
   // Without a dimension, only a list called `ids` is evidence enough: a record may have any other list of records.
   if (dimension === undefined && !object.has("ids")) return undefined;
   const rowCount = findRowCount(object);
-  const numbers = parseCellVector(flat, detectPacking([flat], Math.min(vectorNameRank(name), 3)));
+  const numbers = parseCellVector(flatValues, detectPacking([flatValues], Math.min(vectorNameRank(name), 3)));
   if (typeof numbers === "string") return undefined;
   const width = dimension ?? numbers.length / (rowCount ?? 1);
   if (!Number.isInteger(width) || width < 2 || (numbers.length === width && rowCount !== 1)) return undefined;

@@ -29,7 +29,7 @@ function nameInside(bytes: Uint8Array): string {
   return end < 0 ? "" : new TextDecoder("latin1").decode(bytes.subarray(start, end));
 }
 
-function unpacked(bytes: Uint8Array): Uint8Array {
+function decompress(bytes: Uint8Array): Uint8Array {
   if (bytes.length < HEADER_BYTES + TRAILER_BYTES)
     rejectFile(`The compressed file ends at byte ${bytes.length}: it is truncated.`);
   const portions: Uint8Array[] = [];
@@ -42,12 +42,12 @@ function unpacked(bytes: Uint8Array): Uint8Array {
   gunzip.onmember = () => {
     members += 1;
   };
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-    const end = Math.min(bytes.length, at + CHUNK_BYTES);
+  for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
+    const end = Math.min(bytes.length, offset + CHUNK_BYTES);
     try {
-      gunzip.push(bytes.subarray(at, end), end === bytes.length);
+      gunzip.push(bytes.subarray(offset, end), end === bytes.length);
     } catch {
-      if (end < bytes.length) rejectFile(`The compressed file is damaged between byte ${at} and byte ${end}.`);
+      if (end < bytes.length) rejectFile(`The compressed file is damaged between byte ${offset} and byte ${end}.`);
       rejectFile(`The compressed file ends at byte ${end} before its content does: it is truncated or damaged.`);
     }
     if (length > MAX_DECOMPRESSED_BYTES)
@@ -55,20 +55,20 @@ function unpacked(bytes: Uint8Array): Uint8Array {
         `The compressed file expands to more than ${MAX_DECOMPRESSED_BYTES / (1 << 30)} GB. Export fewer rows.`,
       );
   }
-  const whole = concatBytes(portions);
+  const decompressed = concatBytes(portions);
   const [view, trailer] = [toDataView(bytes), bytes.length - TRAILER_BYTES];
   // A file of several gzip members has a checksum for each of them, so the last checksum does not cover the whole.
-  if (members > 1) return whole;
-  if (view.getUint32(trailer + 4, true) === length && view.getUint32(trailer, true) === computeCrc32(whole))
-    return whole;
+  if (members > 1) return decompressed;
+  if (view.getUint32(trailer + 4, true) === length && view.getUint32(trailer, true) === computeCrc32(decompressed))
+    return decompressed;
   rejectFile(`The compressed file does not match its checksum at byte ${trailer}: it is truncated or damaged.`);
 }
 
 /** Returns the inner file's name and content. Uses the name in the gzip header if `.gz` is the only extension. */
 export function unpackGzip(name: string, bytes: Uint8Array): readonly [name: string, content: Uint8Array] {
-  const outer = name.replace(/\.gz$/i, "");
-  const content = unpacked(bytes);
+  const innerName = name.replace(/\.gz$/i, "");
+  const content = decompress(bytes);
   if (hasSignature(content, GZIP_SIGNATURE))
     rejectFile("The file is compressed twice. Decompress it once and try again.");
-  return [fileExtension(outer) === "" ? nameInside(bytes) : outer, content];
+  return [fileExtension(innerName) === "" ? nameInside(bytes) : innerName, content];
 }

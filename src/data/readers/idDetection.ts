@@ -37,7 +37,7 @@ export function profileColumn(column: readonly unknown[]): ColumnProfile {
     texts: rows - numbers.length,
     whole: numbers.every(isWhole),
     distinct: rows > 0 && rows - new Set(cells).size <= rows * STRICT_DUPLICATE_SHARE,
-    counting: rows > 1 && integers === rows && cells.every((cell, at) => Number(cell) === Number(cells[0]) + at),
+    counting: rows > 1 && integers === rows && cells.every((cell, index) => Number(cell) === Number(cells[0]) + index),
   };
 }
 
@@ -46,7 +46,7 @@ const DIMENSION_MULTIPLE = 8;
 
 export type IdAnswer = "yes" | "unsure" | "no";
 
-interface Others {
+interface Context {
   /** The name of the first column, in a table with a header. */
   readonly name: string | undefined;
   readonly isNamed: boolean;
@@ -64,7 +64,7 @@ interface Others {
  * common dimension, or if those hold fractions and lack individual names (`age,height,weight` has no ids). "unsure"
  * means no, with a warning.
  */
-export function classifyFirstColumn(cells: ColumnProfile, { name, isNamed, count, whole, apart }: Others): IdAnswer {
+export function classifyFirstColumn(cells: ColumnProfile, { name, isNamed, count, whole, apart }: Context): IdAnswer {
   const { integers, numbers, texts, distinct, counting } = cells;
   if (numbers > 0 && numbers >= texts) return isNamed && cells.whole && distinct ? "yes" : "no";
   if (texts > integers) return distinct || name === undefined ? "yes" : "no";

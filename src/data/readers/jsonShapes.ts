@@ -15,8 +15,8 @@ function tensorRows(object: ReadonlyMap<string, unknown>): unknown {
   if (!Array.isArray(shape) || shape.length === 0 || !shape.every(Number.isInteger)) return undefined;
   const size = shape.reduce((product: number, length: number) => product * length, 1);
   const width = Number(shape.at(-1));
-  for (const [, flat] of childEntries(object)) {
-    const numbers = flat !== shape && cellKind(flat) === "list" ? parseCellVector(flat) : "";
+  for (const [, flatValues] of childEntries(object)) {
+    const numbers = flatValues !== shape && cellKind(flatValues) === "list" ? parseCellVector(flatValues) : "";
     if (typeof numbers === "string" || numbers.length !== size || width < 1) continue;
     const list = Array.from(numbers);
     return Array.from({ length: size / width }, (_, row) => list.slice(row * width, (row + 1) * width));
@@ -32,8 +32,9 @@ function withNamedRows(object: ReadonlyMap<string, unknown>): unknown {
   const isRow = (row: unknown): row is unknown[] => Array.isArray(row) && row.length === columns.length;
   const [key, rows] =
     [...childEntries(object)].find(([, part]) => Array.isArray(part) && isRow(childAt(part, "0"))) ?? [];
-  const named = (row: unknown) => (isRow(row) ? new Map(columns.map((name, at) => [String(name), row[at]])) : row);
-  const records = childKeys(rows).map((at) => () => named(childAt(rows, at)));
+  const withColumnNames = (row: unknown) =>
+    isRow(row) ? new Map(columns.map((name, index) => [String(name), row[index]])) : row;
+  const records = childKeys(rows).map((rowKey) => () => withColumnNames(childAt(rows, rowKey)));
   return key && new Map([...object].filter(([name]) => name !== "columns")).set(key, records);
 }
 
@@ -75,35 +76,39 @@ export function shapeOf(column: unknown): string {
 export function detectOrientation(object: unknown): "rows" | "columns" | "unclear" {
   const members = [...childEntries(object, SAMPLE_ROWS)].filter(([, part]) => childCount(part) > 0);
   const numbers = members.filter(([, part]) => isNumbers(part));
-  const [[, first] = []] = numbers;
-  const isAlike = ([, part]: JsonMember) => shapeOf(part) === shapeOf(first);
+  const [[, firstPart] = []] = numbers;
+  const isAlike = ([, part]: JsonMember) => shapeOf(part) === shapeOf(firstPart);
   if (numbers.length < 2 || !numbers.every(isAlike)) return "rows";
-  const others = members
+  const otherMembers = members
     .filter((member) => !numbers.includes(member) && isAlike(member))
     .flatMap(([, part]) => firstCells(part));
   const prefix = countedPrefix(numbers.map(([name]) => name));
-  if (!prefix && others.some((cell) => isNested(cell) || cellKind(cell) === "list")) return "rows";
+  if (!prefix && otherMembers.some((cell) => isNested(cell) || cellKind(cell) === "list")) return "rows";
   // A dictionary of word vectors may contain the word "id", with a vector like all others.
-  const whole = numbers.filter(([, part]) => firstCells(part).every(Number.isInteger));
-  const hasIds = whole.length < numbers.length && whole.some(([name]) => ID_NAMES.includes(normalizeColumnName(name)));
-  if (others.length > 0 || hasIds) return "columns";
+  const integerParts = numbers.filter(([, part]) => firstCells(part).every(Number.isInteger));
+  const hasIds =
+    integerParts.length < numbers.length && integerParts.some(([name]) => ID_NAMES.includes(normalizeColumnName(name)));
+  if (otherMembers.length > 0 || hasIds) return "columns";
 
-  if (prefix === undefined || Array.isArray(first)) return prefix ? "columns" : "rows";
-  const inner = childKeys(first);
-  if (inner[0] === "0") return prefix === "" ? "unclear" : "columns";
-  return countedPrefix(inner) ? "rows" : "columns";
+  if (prefix === undefined || Array.isArray(firstPart)) return prefix ? "columns" : "rows";
+  const innerKeys = childKeys(firstPart);
+  if (innerKeys[0] === "0") return prefix === "" ? "unclear" : "columns";
+  return countedPrefix(innerKeys) ? "rows" : "columns";
 }
 
 /** The rows of a table that an object holds by columns. */
 export function transposeColumns(object: unknown): unknown {
-  const all = [...childEntries(object)].filter(([, part]) => isNested(part));
-  const [, first] = all.find(([, part]) => isNumbers(part)) ?? all[0] ?? [];
-  const [name, wrong] = all.find(([, part]) => isNumbers(part) && childCount(part) !== childCount(first)) ?? [];
+  const nestedParts = [...childEntries(object)].filter(([, part]) => isNested(part));
+  const [, firstPart] = nestedParts.find(([, part]) => isNumbers(part)) ?? nestedParts[0] ?? [];
+  const [name, mismatchedPart] =
+    nestedParts.find(([, part]) => isNumbers(part) && childCount(part) !== childCount(firstPart)) ?? [];
   if (name)
     rejectFile(
-      `Column ${name} has ${formatCountedNoun(childCount(wrong), "row")}; the earlier columns have ${childCount(first)}.`,
+      `Column ${name} has ${formatCountedNoun(childCount(mismatchedPart), "row")}; the earlier columns have ${childCount(firstPart)}.`,
     );
-  const columns = all.filter(([, part]) => childCount(part) === childCount(first));
-  const rowAt = (key: string) => () => new Map(columns.map(([own, cells]) => [own, childAt(cells, key)]));
-  return Array.isArray(first) ? childKeys(first).map(rowAt) : new Map(childKeys(first).map((key) => [key, rowAt(key)]));
+  const columns = nestedParts.filter(([, part]) => childCount(part) === childCount(firstPart));
+  const rowAt = (key: string) => () => new Map(columns.map(([columnName, cells]) => [columnName, childAt(cells, key)]));
+  return Array.isArray(firstPart)
+    ? childKeys(firstPart).map(rowAt)
+    : new Map(childKeys(firstPart).map((key) => [key, rowAt(key)]));
 }

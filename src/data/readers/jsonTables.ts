@@ -32,112 +32,120 @@ interface JsonField extends SheetField {
 }
 
 /** The rows at the end of `steps`, which begin at `value` inside `row`. */
-function rowsIn(value: unknown, [step, ...rest]: readonly JsonStep[], row: JsonRow): readonly JsonRow[] {
+function rowsIn(value: unknown, [step, ...laterSteps]: readonly JsonStep[], row: JsonRow): readonly JsonRow[] {
   if (step === undefined) return [row];
-  if (typeof step === "string") return rowsIn(childAt(value, step), rest, row);
-  const inside = (key: string, part: unknown) => ({ records: [...row.records, part], keys: [...row.keys, key] });
-  return [...childEntries(value)].flatMap(([key, part]) => rowsIn(part, rest, inside(key, part)));
+  if (typeof step === "string") return rowsIn(childAt(value, step), laterSteps, row);
+  const descend = (key: string, part: unknown) => ({ records: [...row.records, part], keys: [...row.keys, key] });
+  return [...childEntries(value)].flatMap(([key, part]) => rowsIn(part, laterSteps, descend(key, part)));
 }
 
 /** Follows a path to its first list. Returns that list, the remaining steps and any sibling lists. */
-function outerList(top: unknown, { steps, rows }: JsonVectorPath) {
-  let [value, beside] = [top, new Map<string, unknown>()];
+function outerList(root: unknown, { steps, rows }: JsonVectorPath) {
+  let [value, siblings] = [root, new Map<string, unknown>()];
   const path: string[] = [];
-  for (const [at, step] of steps.entries()) {
-    const inner = steps.slice(at + 1);
+  for (const [index, step] of steps.entries()) {
+    const innerSteps = steps.slice(index + 1);
     if (typeof step === "string") {
-      for (const [name, part] of childEntries(value)) if (name !== step && isNested(part)) beside.set(name, part);
+      for (const [name, part] of childEntries(value)) if (name !== step && isNested(part)) siblings.set(name, part);
       value = childAt(value, step);
       path.push(step);
-    } else if (childCount(value) === 1 && isRepeated({ steps: inner })) {
+    } else if (childCount(value) === 1 && isRepeated({ steps: innerSteps })) {
       // If the only element of a list holds all rows, only that element of each list beside it counts.
       const [key = ""] = childKeys(value);
-      beside = new Map([...beside].map(([name, cells]) => [name, childAt(cells, key)]));
+      siblings = new Map([...siblings].map(([name, cells]) => [name, childAt(cells, key)]));
       value = childAt(value, key);
-    } else return { list: rows ?? value, isKeyed: step === EACH_KEY, inner, path, beside };
+    } else return { list: rows ?? value, isKeyed: step === EACH_KEY, inner: innerSteps, path, beside: siblings };
   }
-  return { list: [top], isKeyed: false, inner: [], path: [], beside: new Map<string, unknown>() };
+  return { list: [root], isKeyed: false, inner: [], path: [], beside: new Map<string, unknown>() };
 }
 
 /**
  * The fields of the sample's rows: in lists beside them, in records around them, and their own. Outer ones come first.
  */
-function fieldsOf(sample: readonly JsonRow[], inner: readonly JsonStep[], beside: readonly JsonMember[]): JsonField[] {
+function fieldsOf(
+  sample: readonly JsonRow[],
+  innerSteps: readonly JsonStep[],
+  siblings: readonly JsonMember[],
+): JsonField[] {
   const fields = new Map<string, JsonField>();
-  const add = (place: SheetField["place"], level: number, before: readonly string[], recordOf: JsonField["cellOf"]) => {
+  const add = (place: SheetField["place"], level: number, prefix: readonly string[], recordOf: JsonField["cellOf"]) => {
     for (const record of sample.map(recordOf)) {
       // In a row that is a list, such as ["ant", [0.5, 1]], the first element is the id.
       const isTuple = place === "row" && Array.isArray(record) && !isCell(record, true);
       for (const path of isTuple ? childKeys(record).map((key) => [key]) : fieldPaths(record)) {
-        const names = [...before, ...(isTuple && path[0] === "0" ? ["id"] : path)];
+        const names = [...prefix, ...(isTuple && path[0] === "0" ? ["id"] : path)];
         const key = [place, ...names].join("\n");
         if (!fields.has(key)) fields.set(key, { names, place, level, cellOf: (row) => cellAt(recordOf(row), path) });
       }
     }
   };
-  for (const [name, cells] of beside) {
-    const step = (cell: unknown, key: string, at: number) =>
-      at === 0 || Array.isArray(cell) ? childAt(cell, key) : cell;
+  for (const [name, cells] of siblings) {
+    const step = (cell: unknown, key: string, index: number) =>
+      index === 0 || Array.isArray(cell) ? childAt(cell, key) : cell;
     add("beside", Number(Array.isArray(childAt(cells, "0"))), [name], ({ keys }) => keys.reduce(step, cells));
   }
-  const ends = [0, ...inner.flatMap((step, at) => (typeof step === "number" ? [at + 1] : []))];
-  for (const [level, end] of ends.entries()) {
-    const before = inner.slice(0, end).filter((step) => typeof step === "string");
-    add(level === ends.length - 1 ? "row" : "around", level, before, ({ records }) => records[level]);
+  const levelStarts = [0, ...innerSteps.flatMap((step, index) => (typeof step === "number" ? [index + 1] : []))];
+  for (const [level, end] of levelStarts.entries()) {
+    const prefix = innerSteps.slice(0, end).filter((step) => typeof step === "string");
+    add(level === levelStarts.length - 1 ? "row" : "around", level, prefix, ({ records }) => records[level]);
   }
-  const all = [...fields.values()].toSorted((a, b) => Math.max(1, a.names.length) - Math.max(1, b.names.length));
+  const allFields = [...fields.values()].toSorted((a, b) => Math.max(1, a.names.length) - Math.max(1, b.names.length));
   // Some programs sort the keys as texts: v0, v1, v10, v2.
   const numberOf = ({ names }: JsonField) => trailingNumber(names.at(-1));
-  for (const places of groupsByPrefix(all.map(({ names }) => names.join("."))).values()) {
-    const sorted = places.flatMap((at) => all[at] ?? []).toSorted((a, b) => numberOf(a) - numberOf(b));
-    for (const [step, field] of sorted.entries()) all[places[step] ?? 0] = field;
+  for (const fieldIndexes of groupsByPrefix(allFields.map(({ names }) => names.join("."))).values()) {
+    const sorted = fieldIndexes
+      .flatMap((fieldIndex) => allFields[fieldIndex] ?? [])
+      .toSorted((a, b) => numberOf(a) - numberOf(b));
+    for (const [step, field] of sorted.entries()) allFields[fieldIndexes[step] ?? 0] = field;
   }
-  return all;
+  return allFields;
 }
 
-function sheetOf({ value, lines }: JsonFile, place: JsonVectorPath, choices: VectorReadOptions): Sheet {
-  const { list, isKeyed, inner, path, beside: around } = outerList(value, place);
+function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices: VectorReadOptions): Sheet {
+  const { list, isKeyed, inner, path, beside: siblings } = outerList(value, vectorPath);
   const [size, keys] = [childCount(list), isKeyed ? childKeys(list) : []];
-  const rowsAt = (at: number) => {
-    const key = keys[at] ?? String(at);
+  const rowsAt = (index: number) => {
+    const key = keys[index] ?? String(index);
     const part = childAt(list, key);
     return rowsIn(part, inner, { records: [part], keys: [key] });
   };
-  const first: JsonRow[] = [];
+  const firstRows: JsonRow[] = [];
   const hasList = ({ records }: JsonRow) =>
     findVectorPaths(records.at(-1), "", choices, "row").some(({ isList }) => isList);
-  let isFound = !place.isList || place.rows !== undefined;
-  for (let at = 0; at < Math.min(size, MAX_SCANNED_ELEMENTS); at += 1) {
-    const rows = rowsAt(at).slice(0, SAMPLE_ROWS);
+  let isFound = !vectorPath.isList || vectorPath.rows !== undefined;
+  for (let index = 0; index < Math.min(size, MAX_SCANNED_ELEMENTS); index += 1) {
+    const rows = rowsAt(index).slice(0, SAMPLE_ROWS);
     isFound ||= rows.some(hasList);
-    if (first.push(...rows) >= SAMPLE_ROWS && isFound) break;
+    if (firstRows.push(...rows) >= SAMPLE_ROWS && isFound) break;
   }
-  const beside = [...around].filter(([, cells]) => childCount(cells) === size);
-  const fields = fieldsOf(first, inner, beside);
+  const parallelArrays = [...siblings].filter(([, cells]) => childCount(cells) === size);
+  const fields = fieldsOf(firstRows, inner, parallelArrays);
   const hasKeys = isKeyed || inner.includes(EACH_KEY);
   if (hasKeys)
     fields.push({ names: [], place: "key", level: isKeyed ? 0 : 1, cellOf: (row) => row.keys.at(isKeyed ? 0 : -1) });
-  const counts = keys.every((key) => /^\d+$/.test(key));
+  const areKeysNumbers = keys.every((key) => /^\d+$/.test(key));
   const innerFields = fields.filter(({ level }) => level > 0);
   const [innerId] = ID_NAMES.flatMap((id) => innerFields.filter(({ names }) => matchesColumnName(names.at(-1), id)));
   const feed: Sheet["feed"] = ({ table, wanted, id, take, dimension }) => {
-    const ids = [...around].find(([name, cells]) => matchesColumnName(name, "id") && Array.isArray(cells))?.[1] ?? list;
+    const ids =
+      [...siblings].find(([name, cells]) => matchesColumnName(name, "id") && Array.isArray(cells))?.[1] ?? list;
     if (childCount(ids) !== size)
       rejectFile(`The file has ${formatCountedNoun(size, "vector")} and ${formatCountedNoun(childCount(ids), "id")}.`);
     const cells = fields.map((): unknown => undefined);
     let areSeveral = false;
-    for (let at = 0; at < size; at += 1) {
+    for (let index = 0; index < size; index += 1) {
       if (inner.length === 0 && table.passesOver()) continue;
-      const [rows, line] = [rowsAt(at), list === value ? lines?.[at] : undefined];
+      const [rows, line] = [rowsAt(index), list === value ? lines?.[index] : undefined];
       if (rows.length === 0) table.leaveOut(formatRowLocation(table.rows + 1, line));
       areSeveral ||= rows.length > 1;
       for (const row of rows) {
         for (const column of wanted) cells[column] = fields[column]?.cellOf(row);
         // Rows that share their parent record's id get their own id or key appended.
-        const shared =
+        const sharedId =
           id !== undefined && rows.length > 1 && fields[id]?.level === 0 ? cellLabel(cells[id]) : undefined;
-        if (shared !== undefined) cells[id ?? 0] = `${shared}/${cellLabel(innerId?.cellOf(row)) ?? row.keys.at(-1)}`;
-        take(cells, at / size, line);
+        if (sharedId !== undefined)
+          cells[id ?? 0] = `${sharedId}/${cellLabel(innerId?.cellOf(row)) ?? row.keys.at(-1)}`;
+        take(cells, index / size, line);
       }
     }
     return areSeveral && dimension > 0 ? ["Some rows hold several vectors: each was read as a row of its own."] : [];
@@ -148,9 +156,9 @@ function sheetOf({ value, lines }: JsonFile, place: JsonVectorPath, choices: Vec
     header: fields.map(({ names }) => names.join(".")),
     fields,
     width: fields.length,
-    sample: first.map((row) => fields.map(({ cellOf }) => cellOf(row))),
-    keys: hasKeys ? { column: fields.length - 1, counts, mostRepeats: 1 } : undefined,
-    form: place.rows ? "columns" : isRepeated(place) ? undefined : "record",
+    sample: firstRows.map((row) => fields.map(({ cellOf }) => cellOf(row))),
+    keys: hasKeys ? { column: fields.length - 1, counts: areKeysNumbers, mostRepeats: 1 } : undefined,
+    form: vectorPath.rows ? "columns" : isRepeated(vectorPath) ? undefined : "record",
     rows: size,
     feed,
   };
@@ -167,27 +175,27 @@ function actionIn(line: unknown): readonly [name: string, fields: unknown] | und
 
 /** Merges each Elasticsearch bulk action line with the document that follows it. */
 function mergeBulkActions(file: JsonFile): JsonFile {
-  const { value: all, lines } = file;
-  if (lines === undefined || actionIn(childAt(all, "0")) === undefined) return file;
+  const { value: root, lines } = file;
+  if (lines === undefined || actionIn(childAt(root, "0")) === undefined) return file;
   const rows: { readonly row: () => unknown; readonly line: number }[] = [];
-  for (let at = 0; at < lines.length; at += 1) {
-    const [name, fields] = actionIn(childAt(all, String(at))) ?? [];
-    if (name === "delete" || (name !== undefined && at + 1 === lines.length)) continue;
-    if (name !== undefined) at += 1;
-    const key = String(at);
+  for (let index = 0; index < lines.length; index += 1) {
+    const [name, fields] = actionIn(childAt(root, String(index))) ?? [];
+    if (name === "delete" || (name !== undefined && index + 1 === lines.length)) continue;
+    if (name !== undefined) index += 1;
+    const key = String(index);
     rows.push({
-      row: () => new Map([...childEntries(fields), ...childEntries(childAt(all, key))]),
-      line: lines[at] ?? 0,
+      row: () => new Map([...childEntries(fields), ...childEntries(childAt(root, key))]),
+      line: lines[index] ?? 0,
     });
   }
   return { value: rows.map(({ row }) => row), lines: rows.map(({ line }) => line) };
 }
 
-/** The tables of a JSON file. `ending` is its extension, and `findMore` finds tables that have no vectors. */
+/** The tables of a JSON file. `extension` is its extension, and `findMore` finds tables that have no vectors. */
 export function readJsonSheets(
   bytes: Uint8Array,
   choices: VectorReadOptions,
-  ending: string,
+  extension: string,
   findMore?: (value: unknown) => readonly JsonVectorPath[],
 ): readonly Sheet[] {
   const { model } = choices;
@@ -195,21 +203,23 @@ export function readJsonSheets(
     if (model === undefined) return asRows(splitFlatMatrix(object));
     return asRows(model === 5 ? legacyKeyOrder(object, length) : object);
   };
-  const parsed = parseJson(bytes, revive, /^(?:jsonl|ndjson)/.test(ending));
+  const parsed = parseJson(bytes, revive, /^(?:jsonl|ndjson)/.test(extension));
   const file = (model ?? 5) < 5 ? parsed : mergeBulkActions(parsed);
-  const found = findVectorPaths(file.value, "", choices, "outside");
+  const paths = findVectorPaths(file.value, "", choices, "outside");
   // Beside a list of vectors, a single list of numbers is a column of ids or labels.
-  const places = found.some((place) => place.isList && isRepeated(place)) ? found.filter(isRepeated) : found;
+  const candidatePaths = paths.some((vectorPath) => vectorPath.isList && isRepeated(vectorPath))
+    ? paths.filter(isRepeated)
+    : paths;
   const tables = new Map<string, JsonVectorPath>();
-  for (const place of places.toSorted((a, b) => Number(a.isList) - Number(b.isList))) {
-    const steps = place.steps.slice(0, place.steps.findLastIndex((step) => typeof step === "number") + 1);
-    tables.set(JSON.stringify(steps), { ...place, steps });
+  for (const vectorPath of candidatePaths.toSorted((a, b) => Number(a.isList) - Number(b.isList))) {
+    const steps = vectorPath.steps.slice(0, vectorPath.steps.findLastIndex((step) => typeof step === "number") + 1);
+    tables.set(JSON.stringify(steps), { ...vectorPath, steps });
   }
-  for (const place of findMore?.(file.value) ?? []) {
-    const key = JSON.stringify(place.steps);
-    if (!tables.get(key)?.isList) tables.set(key, place);
+  for (const vectorPath of findMore?.(file.value) ?? []) {
+    const key = JSON.stringify(vectorPath.steps);
+    if (!tables.get(key)?.isList) tables.set(key, vectorPath);
   }
   // Produce a sheet anyway, so that column detection can report what the file contains instead of vectors.
   if (tables.size === 0) tables.set("", { steps: Array.isArray(file.value) ? [EACH_ELEMENT] : [], isList: false });
-  return [...tables.values()].map((place) => sheetOf(file, place, choices));
+  return [...tables.values()].map((vectorPath) => sheetOf(file, vectorPath, choices));
 }

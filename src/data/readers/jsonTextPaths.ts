@@ -63,8 +63,8 @@ export function findTextPaths(value: unknown): readonly JsonVectorPath[] {
   }
   if (parts.length > 1 && parts.every(isEntry) && (!hasFields || isRecord(parts[0]) || parts.length === SAMPLE_ROWS))
     return [{ ...ROWS, rows: dictionaryRows(value) }];
-  const inner = members.flatMap(([key, part]) => prependStep(key, findTextPaths(part)));
+  const innerPaths = members.flatMap(([key, part]) => prependStep(key, findTextPaths(part)));
   // The file may also be a single row.
   const isRow = members.some(([key, part]) => typeof part === "string" && isFieldName(key, BODY_NAMES));
-  return isRow ? inner.filter(({ steps: [key] }) => !/^(?:tags|keywords|labels)$/.test(String(key))) : inner;
+  return isRow ? innerPaths.filter(({ steps: [key] }) => !/^(?:tags|keywords|labels)$/.test(String(key))) : innerPaths;
 }

@@ -35,41 +35,44 @@ export function isRepeated({ steps }: Pick<JsonVectorPath, "steps">): boolean {
   return steps.some((step) => typeof step === "number");
 }
 
-export function prependStep(step: JsonStep, places: readonly JsonVectorPath[]): readonly JsonVectorPath[] {
-  const all = new Map(places.map((place) => [JSON.stringify(place.steps), place]));
-  return [...all.values()].map((place) => ({ ...place, steps: [step, ...place.steps] }));
+export function prependStep(step: JsonStep, paths: readonly JsonVectorPath[]): readonly JsonVectorPath[] {
+  const uniquePaths = new Map(paths.map((vectorPath) => [JSON.stringify(vectorPath.steps), vectorPath]));
+  return [...uniquePaths.values()].map((vectorPath) => ({ ...vectorPath, steps: [step, ...vectorPath.steps] }));
 }
 
 function findPathsInList(list: unknown, name: string, choices: VectorReadOptions): readonly JsonVectorPath[] {
-  const [rows, found]: [unknown[], JsonVectorPath[]] = [[], []];
+  const [rows, foundPaths]: [unknown[], JsonVectorPath[]] = [[], []];
   for (const [, row] of childEntries(list, MAX_SCANNED_ELEMENTS)) {
-    found.push(...findVectorPaths(row, name, choices, "row"));
-    if (rows.push(row) >= SAMPLE_ROWS && found.some(({ isList }) => isList)) break;
+    foundPaths.push(...findVectorPaths(row, name, choices, "row"));
+    if (rows.push(row) >= SAMPLE_ROWS && foundPaths.some(({ isList }) => isList)) break;
   }
   // Each row may have its id as its only key: {"ant": [0.5, 1]}.
   const keys = new Set(rows.flatMap((row) => (isRecord(row) && childCount(row) === 1 ? childKeys(row) : [])));
-  const isKeyed = keys.size === rows.length && found.every(({ steps, isList }) => steps.length === 1 && isList);
-  return prependStep(EACH_ELEMENT, isKeyed && found.length > 1 ? [{ steps: [EACH_KEY], isList: true }] : found);
+  const isKeyed = keys.size === rows.length && foundPaths.every(({ steps, isList }) => steps.length === 1 && isList);
+  return prependStep(
+    EACH_ELEMENT,
+    isKeyed && foundPaths.length > 1 ? [{ steps: [EACH_KEY], isList: true }] : foundPaths,
+  );
 }
 
 /** True if the keys of an object are ids: nearly all its members hold vectors, in the same way. */
-function isDictionary(names: readonly string[], all: readonly JsonVectorPath[]): boolean {
+function isDictionary(names: readonly string[], allPaths: readonly JsonVectorPath[]): boolean {
   const counts = new Map<string, number>();
-  for (const { steps } of all) counts.set(steps.join("\n"), (counts.get(steps.join("\n")) ?? 0) + 1);
+  for (const { steps } of allPaths) counts.set(steps.join("\n"), (counts.get(steps.join("\n")) ?? 0) + 1);
   // Keys that are numbers name no fields, so half of them are enough.
-  const share = names.every(isInteger) ? 2 : 1.1;
-  if (![...counts.values()].some((count) => count * share >= names.length)) return false;
+  const toleranceFactor = names.every(isInteger) ? 2 : 1.1;
+  if (![...counts.values()].some((count) => count * toleranceFactor >= names.length)) return false;
   if (names.length > MAX_RECORD_FIELDS) return true;
-  if (all.some(isRepeated)) return false;
+  if (allPaths.some(isRepeated)) return false;
   // An object with a single record inside is not a dictionary, and neither is one with a member called "vector".
   if (!counts.has("")) return names.length > 1 || /^\d+$/.test(names.join());
   return !names.some((name) => vectorNameRank(name) < (names.length === 1 ? 4 : 2));
 }
 
 function findColumnarPaths(object: unknown, choices: VectorReadOptions): readonly JsonVectorPath[] | undefined {
-  const found = detectOrientation(object);
-  const direction = found === "unclear" ? choices.vectorColumns : found;
-  if (direction === "rows") return found === "rows" ? undefined : [{ steps: [EACH_KEY], isList: true }];
+  const orientation = detectOrientation(object);
+  const direction = orientation === "unclear" ? choices.vectorColumns : orientation;
+  if (direction === "rows") return orientation === "rows" ? undefined : [{ steps: [EACH_KEY], isList: true }];
   if (direction !== "columns") {
     const question = "Do the outer keys number the rows or the columns?";
     rejectFile(`The file uses row and column numbers as keys. ${question}`, { columns: ["rows", "columns"] });
@@ -95,16 +98,18 @@ export function findVectorPaths(
     return rank < 2 && level === "field" ? [{ steps: [], isList: false }] : [];
   }
   // Vespa stores several vectors of one document in an object called `blocks`, each under a label.
-  const inner = level === "outside" || name === "blocks" ? "outside" : "field";
-  const most = inner === "outside" && childCount(value) > MAX_SCANNED_ELEMENTS ? SAMPLE_ROWS : undefined;
-  const parts = [...childEntries(value, most)].filter(([, part]) => !isMissing(part) && cellKind(part) !== "empty");
-  const members = parts.map(
-    ([key, part]) => [key, findVectorPaths(part, isInteger(key) ? name : key, choices, inner)] as const,
+  const innerLevel = level === "outside" || name === "blocks" ? "outside" : "field";
+  const maxEntries = innerLevel === "outside" && childCount(value) > MAX_SCANNED_ELEMENTS ? SAMPLE_ROWS : undefined;
+  const parts = [...childEntries(value, maxEntries)].filter(
+    ([, part]) => !isMissing(part) && cellKind(part) !== "empty",
   );
-  const all = members.flatMap(([, places]) => places);
+  const members = parts.map(
+    ([key, part]) => [key, findVectorPaths(part, isInteger(key) ? name : key, choices, innerLevel)] as const,
+  );
+  const allPaths = members.flatMap(([, paths]) => paths);
   const keys = parts.map(([key]) => key);
-  if (inner === "outside" && isDictionary(keys, all)) return prependStep(EACH_KEY, all);
+  if (innerLevel === "outside" && isDictionary(keys, allPaths)) return prependStep(EACH_KEY, allPaths);
   const numbers = parts.filter(([, part]) => cellNumber(part) !== undefined).map(([key]) => key);
-  if (all.length === 0 && numbers.length > 1) return [{ steps: numbers.slice(0, 1), isList: false }];
-  return members.flatMap(([key, own]) => prependStep(key, own));
+  if (allPaths.length === 0 && numbers.length > 1) return [{ steps: numbers.slice(0, 1), isList: false }];
+  return members.flatMap(([key, memberPaths]) => prependStep(key, memberPaths));
 }

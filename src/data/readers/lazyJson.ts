@@ -19,9 +19,9 @@ const MAX_DEPTH = 200;
 const MAX_OBJECT_MEMBERS = 1 << 24;
 
 /** Matches a number. Python also writes NaN and Infinity. */
-const NUMBER = /^(?:-?(?:(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?|Infinity)|NaN)$/;
+const NUMBER_PATTERN = /^(?:-?(?:(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?|Infinity)|NaN)$/;
 /** Matches the words and numbers that JavaScript holds as they are written. */
-const EXACT = /^(?:0|-?[1-9]\d{0,14}|true|false|null)$/;
+const EXACT_VALUE_PATTERN = /^(?:0|-?[1-9]\d{0,14}|true|false|null)$/;
 /** Syntaxes that users mistake for JSON, recognised by the text at which parsing fails. */
 const NOTATIONS: readonly (readonly [RegExp, string])[] = [
   [
@@ -45,23 +45,23 @@ function endsWord(byte = BLANK): boolean {
   return byte <= BLANK || byte === COMMA || byte === CLOSE_LIST || byte === CLOSE_OBJECT;
 }
 
-/** The position after the string that begins at `at`; beyond the end of the bytes if it is not closed. */
-function stringEnd(bytes: Uint8Array, at: number): number {
-  at += 1;
-  while (at < bytes.length && bytes[at] !== QUOTE) at += bytes[at] === BACKSLASH ? 2 : 1;
-  return at + 1;
+/** The position after the string that begins at `offset`; beyond the end of the bytes if it is not closed. */
+function stringEnd(bytes: Uint8Array, offset: number): number {
+  offset += 1;
+  while (offset < bytes.length && bytes[offset] !== QUOTE) offset += bytes[offset] === BACKSLASH ? 2 : 1;
+  return offset + 1;
 }
 
-/** The position after the list or object that begins at `at`, found by its brackets alone. */
-function nestedEnd(bytes: Uint8Array, at: number): number {
-  for (let depth = 0; at < bytes.length; at += 1) {
-    const byte = bytes[at] ?? 0;
+/** The position after the list or object that begins at `offset`, found by its brackets alone. */
+function nestedEnd(bytes: Uint8Array, offset: number): number {
+  for (let depth = 0; offset < bytes.length; offset += 1) {
+    const byte = bytes[offset] ?? 0;
     // Nearly all bytes of a file belong to numbers, so this test comes first.
     if (byte < OPEN_LIST && byte !== QUOTE) continue;
-    if (byte === QUOTE) at = stringEnd(bytes, at) - 1;
+    if (byte === QUOTE) offset = stringEnd(bytes, offset) - 1;
     else if (opens(byte)) depth += 1;
     else if (byte === CLOSE_LIST || byte === CLOSE_OBJECT) depth -= 1;
-    if (depth === 0) return at + 1;
+    if (depth === 0) return offset + 1;
   }
   return bytes.length;
 }
@@ -75,15 +75,15 @@ function tryNativeParse(text: string): unknown {
   }
 }
 
-/** Refuses a piece that stops being JSON at byte `at`. `row` names the piece if it is a line. */
-function refuseAt(file: Uint8Array, { end }: Span, at: number, row: string | undefined): never {
-  if (at >= file.length && row !== undefined) rejectFile(`${row} ends in the middle: the file is truncated.`);
-  if (at >= file.length) rejectFile(`The file ends at byte ${at}: it is truncated.`);
-  if (at >= end) rejectFile(`${row ?? "A part of the file"} is not complete JSON: it ends at byte ${at}.`);
-  const found = new TextDecoder().decode(file.subarray(at, Math.min(end, at + 20)));
-  const what = NOTATIONS.find(([pattern]) => pattern.test(found))?.[1] ?? `${quoteCell(found)} is unexpected`;
-  const line = file.subarray(0, at).reduce((count, byte) => count + Number(byte === LINE_FEED), 1);
-  rejectFile(`${row ?? "The file"} is not JSON at byte ${at} (line ${line}), where ${what}.`);
+/** Refuses a piece that stops being JSON at byte `offset`. `row` names the piece if it is a line. */
+function refuseAt(file: Uint8Array, { end }: Span, offset: number, row: string | undefined): never {
+  if (offset >= file.length && row !== undefined) rejectFile(`${row} ends in the middle: the file is truncated.`);
+  if (offset >= file.length) rejectFile(`The file ends at byte ${offset}: it is truncated.`);
+  if (offset >= end) rejectFile(`${row ?? "A part of the file"} is not complete JSON: it ends at byte ${offset}.`);
+  const excerpt = new TextDecoder().decode(file.subarray(offset, Math.min(end, offset + 20)));
+  const problem = NOTATIONS.find(([pattern]) => pattern.test(excerpt))?.[1] ?? `${quoteCell(excerpt)} is unexpected`;
+  const line = file.subarray(0, offset).reduce((count, byte) => count + Number(byte === LINE_FEED), 1);
+  rejectFile(`${row ?? "The file"} is not JSON at byte ${offset} (line ${line}), where ${problem}.`);
 }
 
 /**
@@ -97,74 +97,74 @@ function parsePiece(
   row?: string,
 ): { value: unknown; next: number } {
   const bytes = file.subarray(0, piece.end);
-  let at = skipSpace(bytes, piece.start);
-  const fault = (where = at) => refuseAt(file, piece, where, row);
+  let offset = skipSpace(bytes, piece.start);
+  const fault = (faultOffset = offset) => refuseAt(file, piece, faultOffset, row);
 
   /** Moves to the first byte from `end` on that is no white space, and returns `value`. */
-  function until<Value>(end: number, value: Value): Value {
-    at = skipSpace(bytes, end);
+  function consumeUntil<Value>(end: number, value: Value): Value {
+    offset = skipSpace(bytes, end);
     return value;
   }
-  const takes = (byte: number) => bytes[at] === byte && until(at + 1, true);
+  const consumeByte = (byte: number) => bytes[offset] === byte && consumeUntil(offset + 1, true);
 
   function string(): string {
-    const end = bytes[at] === QUOTE ? stringEnd(bytes, at) : fault();
+    const end = bytes[offset] === QUOTE ? stringEnd(bytes, offset) : fault();
     if (end > bytes.length) fault(bytes.length);
-    const inside = { start: at + 1, end: end - 1 };
-    const text = tryDecodeUtf8(bytes, inside) ?? rejectEncoding("A text", inside);
+    const innerSpan = { start: offset + 1, end: end - 1 };
+    const text = tryDecodeUtf8(bytes, innerSpan) ?? rejectEncoding("A text", innerSpan);
     const value = text.includes("\\") ? tryNativeParse(`"${text}"`) : text;
-    return typeof value === "string" ? until(end, value) : fault();
+    return typeof value === "string" ? consumeUntil(end, value) : fault();
   }
 
   function word(): unknown {
-    let [end, text] = [at, ""];
+    let [end, text] = [offset, ""];
     for (; !endsWord(bytes[end]); end += 1) text += String.fromCharCode(bytes[end] ?? 0);
-    if (EXACT.test(text)) return until(end, JSON.parse(text));
-    return NUMBER.test(text) ? until(end, text) : fault(end === bytes.length ? end : at);
+    if (EXACT_VALUE_PATTERN.test(text)) return consumeUntil(end, JSON.parse(text));
+    return NUMBER_PATTERN.test(text) ? consumeUntil(end, text) : fault(end === bytes.length ? end : offset);
   }
 
   /** A list of numbers, which the engine parses much faster; undefined for other lists, and those that may be ids. */
   function numbers(): unknown {
-    if (!/[-\d]/.test(String.fromCharCode(bytes[skipSpace(bytes, at + 1)] ?? 0))) return undefined;
-    const end = bytes.indexOf(CLOSE_LIST, at) + 1;
-    const text = tryDecodeUtf8(bytes, { start: at, end }) ?? "";
+    if (!/[-\d]/.test(String.fromCharCode(bytes[skipSpace(bytes, offset + 1)] ?? 0))) return undefined;
+    const end = bytes.indexOf(CLOSE_LIST, offset) + 1;
+    const text = tryDecodeUtf8(bytes, { start: offset, end }) ?? "";
     const list = text.includes('"') ? undefined : tryNativeParse(text);
     if (!Array.isArray(list) || list.some((value) => Math.abs(value) > Number.MAX_SAFE_INTEGER)) return undefined;
-    return /^\[\s*\d+\.0+\s*,/.test(text) && list.every(Number.isInteger) ? undefined : until(end, list);
+    return /^\[\s*\d+\.0+\s*,/.test(text) && list.every(Number.isInteger) ? undefined : consumeUntil(end, list);
   }
 
   /** The next part of a list or object that has `count` parts so far, or a function that parses it. */
   function part(count: number, depth: number): unknown {
-    if (count < EAGER_ELEMENT_COUNT || !opens(bytes[at])) return value(depth + 1);
-    const later = { start: at, end: nestedEnd(bytes, at) };
-    return until(later.end, () => parsePiece(file, later, revive, row).value);
+    if (count < EAGER_ELEMENT_COUNT || !opens(bytes[offset])) return value(depth + 1);
+    const later = { start: offset, end: nestedEnd(bytes, offset) };
+    return consumeUntil(later.end, () => parsePiece(file, later, revive, row).value);
   }
 
-  function nested(close: number, depth: number): unknown {
-    const [list, object, start]: [unknown[], Map<string, unknown>, number] = [[], new Map(), at];
-    until(at + 1, undefined);
-    for (let isFirst = true; !takes(close); isFirst = false) {
-      if (!isFirst && !takes(COMMA)) fault();
+  function parseNested(close: number, depth: number): unknown {
+    const [list, object, start]: [unknown[], Map<string, unknown>, number] = [[], new Map(), offset];
+    consumeUntil(offset + 1, undefined);
+    for (let isFirst = true; !consumeByte(close); isFirst = false) {
+      if (!isFirst && !consumeByte(COMMA)) fault();
       const key = close === CLOSE_OBJECT ? string() : undefined;
-      const found = key === undefined || takes(COLON) ? part(list.length + object.size, depth) : fault();
+      const element = key === undefined || consumeByte(COLON) ? part(list.length + object.size, depth) : fault();
       if (object.size === MAX_OBJECT_MEMBERS)
         rejectFile(`The object at byte ${start} has more than ${MAX_OBJECT_MEMBERS} members.`);
       if (revive === undefined) continue;
-      if (key === undefined) list.push(found);
-      else object.set(key, found);
+      if (key === undefined) list.push(element);
+      else object.set(key, element);
     }
-    return close === CLOSE_LIST ? list : revive?.(object, at - start);
+    return close === CLOSE_LIST ? list : revive?.(object, offset - start);
   }
 
   function value(depth: number): unknown {
     if (depth > MAX_DEPTH) rejectFile(`No vectors were found: the file is nested deeper than ${MAX_DEPTH} levels.`);
-    if (bytes[at] === OPEN_LIST) return numbers() ?? nested(CLOSE_LIST, depth);
-    if (bytes[at] === OPEN_OBJECT) return nested(CLOSE_OBJECT, depth);
-    return bytes[at] === QUOTE ? string() : word();
+    if (bytes[offset] === OPEN_LIST) return numbers() ?? parseNested(CLOSE_LIST, depth);
+    if (bytes[offset] === OPEN_OBJECT) return parseNested(CLOSE_OBJECT, depth);
+    return bytes[offset] === QUOTE ? string() : word();
   }
 
-  const found = value(0);
-  return row !== undefined && at < bytes.length ? fault() : { value: found, next: at };
+  const parsed = value(0);
+  return row !== undefined && offset < bytes.length ? fault() : { value: parsed, next: offset };
 }
 
 /** The value of a file. If it has several, they are a list, and `lines` has the line of each. */
@@ -182,7 +182,7 @@ function linesOf(bytes: Uint8Array, revive: JsonReviver): JsonFile {
     lines.push(line);
   }
   const parse = (key: string) => {
-    const [start = 0, end = 0, line] = [starts, ends, lines].map((each) => each[Number(key)]);
+    const [start = 0, end = 0, line] = [starts, ends, lines].map((perRow) => perRow[Number(key)]);
     const row = `${formatRowLocation(Number(key) + 1, line)}, which begins at byte ${start},`;
     return parsePiece(bytes, { start, end }, revive, row).value;
   };
@@ -191,22 +191,22 @@ function linesOf(bytes: Uint8Array, revive: JsonReviver): JsonFile {
 
 /** Parses a file. `mayHaveLines` only decides how damage in the first value is reported. */
 export function parseJson(bytes: Uint8Array, revive: JsonReviver, mayHaveLines: boolean): JsonFile {
-  const all = { start: skipSpace(bytes, textStart(bytes)), end: bytes.length };
-  let first: ReturnType<typeof parsePiece>;
+  const wholeFile = { start: skipSpace(bytes, textStart(bytes)), end: bytes.length };
+  let firstPiece: ReturnType<typeof parsePiece>;
   try {
-    first = parsePiece(bytes, all, revive);
+    firstPiece = parsePiece(bytes, wholeFile, revive);
   } catch (error) {
     if (error instanceof VectorFileError && mayHaveLines) return linesOf(bytes, revive);
     // Some parts were found by counting brackets. If one is missing, the real fault is earlier.
-    parsePiece(bytes, all);
+    parsePiece(bytes, wholeFile);
     throw error;
   }
-  if (first.next === bytes.length) return first;
-  if (skipSpace(bytes, bytes.indexOf(LINE_FEED, all.start)) === first.next) return linesOf(bytes, revive);
+  if (firstPiece.next === bytes.length) return firstPiece;
+  if (skipSpace(bytes, bytes.indexOf(LINE_FEED, wholeFile.start)) === firstPiece.next) return linesOf(bytes, revive);
   // Programs such as jq write one value after the other, each over many lines.
-  const value = [() => first.value];
-  for (let start = first.next; start < bytes.length; ) {
-    if (!opens(bytes[start])) refuseAt(bytes, all, start, undefined);
+  const value = [() => firstPiece.value];
+  for (let start = firstPiece.next; start < bytes.length; ) {
+    if (!opens(bytes[start])) refuseAt(bytes, wholeFile, start, undefined);
     const piece = { start, end: nestedEnd(bytes, start) };
     value.push(() => parsePiece(bytes, piece, revive).value);
     start = skipSpace(bytes, piece.end);

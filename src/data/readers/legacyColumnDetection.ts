@@ -33,11 +33,11 @@ function wasIdName(name: string, model = 5): boolean {
 }
 
 function legacyNameRank(name = ""): number {
-  const plain = name.trim().toLowerCase();
-  const rank = [/^embedding$/, /^vector$/, /^(?:embeddings|vectors|values|float)$/].findIndex((each) =>
-    each.test(plain),
+  const normalized = name.trim().toLowerCase();
+  const rank = [/^embedding$/, /^vector$/, /^(?:embeddings|vectors|values|float)$/].findIndex((pattern) =>
+    pattern.test(normalized),
   );
-  return rank >= 0 ? rank : /emb|vec/.test(plain) && !/sparse/.test(plain) ? 3 : 4;
+  return rank >= 0 ? rank : /emb|vec/.test(normalized) && !/sparse/.test(normalized) ? 3 : 4;
 }
 
 /** The kind of a cell for these versions, which knew fewer notations of lists. */
@@ -58,18 +58,19 @@ export function legacyKeyOrder(object: Map<string, unknown>, length: number): Re
 function legacyColumn(column: SheetColumn, isTyped: boolean): SheetColumn {
   const { cells } = column;
   const kinds = cells.map(legacyCellKind);
-  const share = (...wanted: CellKind[]) => kinds.filter((kind) => wanted.includes(kind)).length / kinds.length;
+  const shareOfKinds = (...countedKinds: CellKind[]) =>
+    kinds.filter((kind) => countedKinds.includes(kind)).length / kinds.length;
   if (isTyped) {
-    const known = cells.find((cell) => cell !== null && cell !== undefined);
+    const firstValue = cells.find((cell) => cell !== null && cell !== undefined);
     const isList = column.kind === "list" && column.packing === undefined;
-    const isNumber = typeof known === "bigint" || typeof known === "number";
+    const isNumber = typeof firstValue === "bigint" || typeof firstValue === "number";
     const kind = isList
       ? "list"
-      : typeof known === "string"
+      : typeof firstValue === "string"
         ? "text"
         : !isNumber
           ? "empty"
-          : share("number") > 0
+          : shareOfKinds("number") > 0
             ? "number"
             : "integer";
     return {
@@ -80,9 +81,10 @@ function legacyColumn(column: SheetColumn, isTyped: boolean): SheetColumn {
         : cells.map((_, row) => ({ text: `a${row}`, integer: 3 * row, number: 0.5, empty: "", list: "" })[kind]),
     };
   }
-  const numbers = share("integer", "number") < 0.5 ? undefined : share("number") > 0 ? "number" : "integer";
-  const kind = (["list", "bare"] as const).find((each) => share(each) >= 0.5) ?? numbers;
-  return { ...column, packing: undefined, kind: kind ?? (share("empty", "other") === 1 ? "empty" : "text") };
+  const numbers =
+    shareOfKinds("integer", "number") < 0.5 ? undefined : shareOfKinds("number") > 0 ? "number" : "integer";
+  const kind = (["list", "bare"] as const).find((candidate) => shareOfKinds(candidate) >= 0.5) ?? numbers;
+  return { ...column, packing: undefined, kind: kind ?? (shareOfKinds("empty", "other") === 1 ? "empty" : "text") };
 }
 
 /** Bytes in a text of JSON were float32 in base64. Hexadecimal digits were big-endian or else int8. */
@@ -96,7 +98,7 @@ function legacyPacked(column: SheetColumn): SheetColumn {
 
 function groupsOf(columns: Columns): readonly Columns[] {
   const groups = groupsByPrefix(columns.map(({ name = "" }) => name));
-  return [...groups.values()].map((places) => places.flatMap((at) => columns[at] ?? []));
+  return [...groups.values()].map((indexes) => indexes.flatMap((columnIndex) => columns[columnIndex] ?? []));
 }
 
 function legacyGroup(columns: Columns): Columns | undefined {
@@ -105,35 +107,44 @@ function legacyGroup(columns: Columns): Columns | undefined {
 
 /** The best of several lists: by their names, with whole numbers last, and a long one before short ones. */
 function likeliest(lists: Columns, rankOf: (column: SheetColumn) => number): SheetColumn | undefined {
-  const judged = lists.map((column) => {
-    const found = column.cells
+  const judgedLists = lists.map((column) => {
+    const firstVector = column.cells
       .map((cell) => parseCellVector(cell, column.packing))
       .find((list) => typeof list !== "string" && list.length > 0);
-    const first = typeof found === "string" ? [] : Array.from(found ?? []);
+    const values = typeof firstVector === "string" ? [] : Array.from(firstVector ?? []);
     const rank = rankOf(column);
-    return { column, length: first.length, rank: rank > 1 && first.every(Number.isInteger) ? rank + 5 : rank };
+    return {
+      column,
+      length: values.length,
+      rank: rank > 1 && values.every(Number.isInteger) ? rank + 5 : rank,
+    };
   });
-  return judged.toSorted((a, b) => a.rank - b.rank || b.length - a.length)[0]?.column;
+  return judgedLists.toSorted((a, b) => a.rank - b.rank || b.length - a.length)[0]?.column;
 }
 
 /** The vector of a table, beside the column `id`. */
-function tableVector(all: Columns, id: SheetColumn | undefined, model: number): Columns {
-  const columns = all.filter((column) => column !== id);
+function tableVector(allColumns: Columns, id: SheetColumn | undefined, model: number): Columns {
+  const columns = allColumns.filter((column) => column !== id);
   const isText = ({ name = "" }: SheetColumn) =>
     model === 4 ? TEXTS_OF_4.includes(name.trim().toLowerCase()) : TEXTS.some((text) => matchesColumnName(name, text));
   const lists = columns.filter(({ kind }) => kind === "list");
-  const bare = columns.filter((column) => column.kind === "bare" && !isText(column));
-  const named = [...lists, ...bare].filter(({ name = "" }) =>
+  const bareColumns = columns.filter((column) => column.kind === "bare" && !isText(column));
+  const namedColumns = [...lists, ...bareColumns].filter(({ name = "" }) =>
     model === 4 ? VECTORS_OF_4.test(name) : legacyNameRank(name) < 4,
   );
-  const beside = columns.filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
-  const fractions = beside.filter(({ kind }) => kind === "number");
-  const areFew = all[0]?.name !== undefined && model === 5 && beside.length < 16;
-  const numbers = areFew && fractions.length > 1 && fractions.length * 2 < beside.length ? fractions : beside;
+  const numericColumns = columns.filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
+  const fractions = numericColumns.filter(({ kind }) => kind === "number");
+  const areFew = allColumns[0]?.name !== undefined && model === 5 && numericColumns.length < 16;
+  const numbers =
+    areFew && fractions.length > 1 && fractions.length * 2 < numericColumns.length ? fractions : numericColumns;
   const group = legacyGroup(numbers);
-  const some =
-    named.length > 0 ? named.slice(0, model === 4 ? 1 : undefined) : lists.length > 0 || group ? lists : bare;
-  const list = likeliest(some, ({ name }) => legacyNameRank(name));
+  const candidates =
+    namedColumns.length > 0
+      ? namedColumns.slice(0, model === 4 ? 1 : undefined)
+      : lists.length > 0 || group
+        ? lists
+        : bareColumns;
+  const list = likeliest(candidates, ({ name }) => legacyNameRank(name));
   return list ? [list] : (group ?? numbers);
 }
 
@@ -142,44 +153,50 @@ function isDistinct({ cells }: SheetColumn): boolean {
   return distinct && whole;
 }
 
-/** The ids by version 5. `first` is the first column, if it may hold them. */
-function chooseIdV5(own: Columns, all: Columns, first: SheetColumn | undefined): Omit<Labels, "texts"> {
-  const free = own.filter(({ kind }) => kind !== "list");
-  for (const wanted of IDS) {
-    const id = free.find((column) => matchesColumnName(column.name, wanted) && (wanted === "id" || isDistinct(column)));
+/** The ids by version 5. `firstColumn` is the first column, if it may hold them. */
+function chooseIdV5(
+  ownColumns: Columns,
+  allColumns: Columns,
+  firstColumn: SheetColumn | undefined,
+): Omit<Labels, "texts"> {
+  const freeColumns = ownColumns.filter(({ kind }) => kind !== "list");
+  for (const idName of IDS) {
+    const id = freeColumns.find(
+      (column) => matchesColumnName(column.name, idName) && (idName === "id" || isDistinct(column)),
+    );
     if (id !== undefined)
-      return { id, mostRepeats: wanted === "id" ? LENIENT_DUPLICATE_SHARE : STRICT_DUPLICATE_SHARE };
+      return { id, mostRepeats: idName === "id" ? LENIENT_DUPLICATE_SHARE : STRICT_DUPLICATE_SHARE };
   }
-  const group = legacyGroup(all.filter(({ kind }) => isNumeric(kind))) ?? [];
+  const group = legacyGroup(allColumns.filter(({ kind }) => isNumeric(kind))) ?? [];
   const isOther = ({ name = "" }: SheetColumn) =>
     wasIdName(name) && !isIndexName(name) && !matchesColumnName(name, "index");
-  const other = free.find((column) => isOther(column) && isDistinct(column) && !group.includes(column));
+  const fallbackId = freeColumns.find((column) => isOther(column) && isDistinct(column) && !group.includes(column));
   return {
-    id: first && first.kind !== "list" && !group.includes(first) ? first : other,
+    id: firstColumn && firstColumn.kind !== "list" && !group.includes(firstColumn) ? firstColumn : fallbackId,
     mostRepeats: STRICT_DUPLICATE_SHARE,
   };
 }
 
-function chooseTextV5(free: Columns, rows: number): Columns {
-  const named = TEXTS.flatMap((text) =>
-    free.filter(({ name, kind }) => matchesColumnName(name, text) && kind !== "empty"),
+function chooseTextV5(freeColumns: Columns, rows: number): Columns {
+  const namedColumns = TEXTS.flatMap((text) =>
+    freeColumns.filter(({ name, kind }) => matchesColumnName(name, text) && kind !== "empty"),
   );
-  const tells = ({ name = "-", cells }: SheetColumn) =>
+  const varies = ({ name = "-", cells }: SheetColumn) =>
     rows === 1 || (new Set(cells.map((cell) => cellLabel(cell) ?? "")).size > 1 && !wasIdName(name));
-  return [...named, ...free.filter((column) => column.kind === "text" && tells(column))].slice(0, 1);
+  return [...namedColumns, ...freeColumns.filter((column) => column.kind === "text" && varies(column))].slice(0, 1);
 }
 
 /** The texts in Parquet by version 3. They could be the ids too, unless the column was called `idName`. */
 function chooseTypedTextV3(columns: Columns, idName: string): SheetColumn | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
-  const [named] = TEXTS_OF_4.flatMap((text) => texts.filter(({ name }) => name === text));
-  return named ?? texts.find(({ name }) => name?.toLowerCase() !== idName.toLowerCase());
+  const [namedColumn] = TEXTS_OF_4.flatMap((text) => texts.filter(({ name }) => name === text));
+  return namedColumn ?? texts.find(({ name }) => name?.toLowerCase() !== idName.toLowerCase());
 }
 
-/** Handles text tables, SQL dumps, Parquet and Arrow. `given` holds the vector columns that the user named. */
+/** Handles text tables, SQL dumps, Parquet and Arrow. `requestedColumns` holds the vector columns that the user named. */
 function chooseTableColumns(
   survey: SheetSurvey,
-  given: Columns | undefined,
+  requestedColumns: Columns | undefined,
   choices: VectorReadOptions,
 ): Labels & { readonly vector: Columns } {
   const { sheet } = survey;
@@ -187,56 +204,58 @@ function chooseTableColumns(
   const model = rulesOf(choices);
   const isTyped = sheet.form === "typed";
   const columns = survey.columns.map((column) => legacyColumn(column, isTyped));
-  const guessed = (): Omit<Labels, "texts"> => {
-    const exact = columns.find(({ name }) => name?.trim().toLowerCase() === "id");
-    if (sheet.keys !== undefined && !(isTyped && (exact || choices.model === 3))) {
+  const guessId = (): Omit<Labels, "texts"> => {
+    const exactMatch = columns.find(({ name }) => name?.trim().toLowerCase() === "id");
+    if (sheet.keys !== undefined && !(isTyped && (exactMatch || choices.model === 3))) {
       return {
         id: columns[sheet.keys.column],
         mostRepeats: model === 4 && !isTyped ? undefined : sheet.keys.mostRepeats,
       };
     }
-    const [first] = columns;
-    const others = tableVector(columns, first, model);
-    const { name, cells = [] } = first ?? {};
-    const facts = profileColumn(sheet.firstCells ?? cells);
+    const [firstColumn] = columns;
+    const vectorColumns = tableVector(columns, firstColumn, model);
+    const { name, cells = [] } = firstColumn ?? {};
+    const profile = profileColumn(sheet.firstCells ?? cells);
     const isId =
-      others.length > 0 &&
-      classifyFirstColumn(facts, {
+      vectorColumns.length > 0 &&
+      classifyFirstColumn(profile, {
         name,
         // Version 3 took any distinct whole numbers in the first column for ids.
-        isNamed: choices.model === 3 ? facts.numbers === 0 : name !== undefined && wasIdName(name, model),
-        count: others.length,
-        whole: others.every(({ kind }) => kind === "integer"),
-        apart: legacyGroup(others) !== undefined || others.some(({ kind }) => !isNumeric(kind)),
+        isNamed: choices.model === 3 ? profile.numbers === 0 : name !== undefined && wasIdName(name, model),
+        count: vectorColumns.length,
+        whole: vectorColumns.every(({ kind }) => kind === "integer"),
+        apart: legacyGroup(vectorColumns) !== undefined || vectorColumns.some(({ kind }) => !isNumeric(kind)),
       }) === "yes";
-    if (model === 5) return chooseIdV5(columns, columns, isId ? first : undefined);
+    if (model === 5) return chooseIdV5(columns, columns, isId ? firstColumn : undefined);
     const isGrouped =
-      first !== undefined && legacyGroup(columns.filter(({ kind }) => isNumeric(kind)))?.includes(first);
-    return exact ? { id: exact } : { id: isId && !isGrouped ? first : undefined, mostRepeats: STRICT_DUPLICATE_SHARE };
+      firstColumn !== undefined && legacyGroup(columns.filter(({ kind }) => isNumeric(kind)))?.includes(firstColumn);
+    return exactMatch
+      ? { id: exactMatch }
+      : { id: isId && !isGrouped ? firstColumn : undefined, mostRepeats: STRICT_DUPLICATE_SHARE };
   };
-  const found =
-    idColumn === undefined ? guessed() : { id: findRequestedIdColumn({ sheet, columns }, idColumn, choices) };
-  const id = given?.some(({ at }) => at === found.id?.at) ? undefined : found.id;
-  const vector = given ?? tableVector(columns, id, model);
-  const taken = new Set([id, ...vector].map((column) => column?.at));
-  const free = columns.filter(({ at }) => !taken.has(at));
+  const idChoice =
+    idColumn === undefined ? guessId() : { id: findRequestedIdColumn({ sheet, columns }, idColumn, choices) };
+  const id = requestedColumns?.some(({ at }) => at === idChoice.id?.at) ? undefined : idChoice.id;
+  const vector = requestedColumns ?? tableVector(columns, id, model);
+  const usedIndexes = new Set([id, ...vector].map((column) => column?.at));
+  const freeColumns = columns.filter(({ at }) => !usedIndexes.has(at));
   const textOf4 =
     isTyped && choices.model === 3
       ? chooseTypedTextV3(columns, idColumn ?? "id")
-      : (free.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ??
-        free.find(({ kind }) => kind === "text"));
-  const texts = model === 5 ? chooseTextV5(free, isTyped ? 8 : sheet.sample.length) : textOf4 ? [textOf4] : [];
-  return { ...found, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
+      : (freeColumns.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ??
+        freeColumns.find(({ kind }) => kind === "text"));
+  const texts = model === 5 ? chooseTextV5(freeColumns, isTyped ? 8 : sheet.sample.length) : textOf4 ? [textOf4] : [];
+  return { ...idChoice, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
 }
 
 /** The vector among the fields of JSON, or the matrices of an archive, and its table. */
-function fieldVector(all: readonly SheetSurvey[], model: number): readonly [SheetSurvey | undefined, Columns] {
-  const surveys = all.length > 1 ? all.filter(({ sheet }) => sheet.form !== "record") : all;
+function fieldVector(allSurveys: readonly SheetSurvey[], model: number): readonly [SheetSurvey | undefined, Columns] {
+  const surveys = allSurveys.length > 1 ? allSurveys.filter(({ sheet }) => sheet.form !== "record") : allSurveys;
   const ranks = new Map<SheetColumn, number>();
   for (const { sheet, columns } of surveys) {
     for (const column of rowColumns({ sheet, columns })) {
-      const own = sheet.fields?.[column.at]?.names ?? [];
-      const names = own.length > 0 && model === 5 ? own : [...(sheet.path ?? []), ...own];
+      const fieldNames = sheet.fields?.[column.at]?.names ?? [];
+      const names = fieldNames.length > 0 && model === 5 ? fieldNames : [...(sheet.path ?? []), ...fieldNames];
       const isNameless = sheet.form === "matrix" || names.length === 0 || names.some((name) => /^\d+$/.test(name));
       const isEncoded = column.kind === "bare" || (column.packing !== undefined && typeof column.cells[0] === "string");
       const isList = isEncoded ? legacyNameRank(names.at(-1)) < 3 : column.kind === "list";
@@ -245,7 +264,7 @@ function fieldVector(all: readonly SheetSurvey[], model: number): readonly [Shee
   }
   const list = likeliest([...ranks.keys()], (column) => ranks.get(column) ?? 4);
   if (list !== undefined) return [surveys.find(({ columns }) => columns.includes(list)), [list]];
-  const spread = surveys.map((survey) => {
+  const spreadVectors = surveys.map((survey) => {
     const numbers = rowColumns(survey).filter(({ kind }) => isNumeric(kind));
     const [group = []] = groupsOf(numbers).toSorted((a, b) => b.length - a.length);
     return [
@@ -253,7 +272,7 @@ function fieldVector(all: readonly SheetSurvey[], model: number): readonly [Shee
       group.length > 1 ? group : numbers.filter(({ name = "" }) => !IDS.includes(normalizeColumnName(name))),
     ] as const;
   });
-  return spread.toSorted(([, a], [, b]) => b.length - a.length)[0] ?? [undefined, []];
+  return spreadVectors.toSorted(([, a], [, b]) => b.length - a.length)[0] ?? [undefined, []];
 }
 
 /** True if the file has a list or an object for this field, with a value for each row. */
@@ -262,87 +281,96 @@ function isParallelArray({ fields, form }: Sheet, column: SheetColumn | undefine
 }
 
 /** The fields with ids or texts by version 4, the most likely first: outer before inner ones, then by their names. */
-function rankFieldsV4({ sheet }: SheetSurvey, columns: Columns, known: readonly string[]): Columns {
+function rankFieldsV4({ sheet }: SheetSurvey, columns: Columns, knownNames: readonly string[]): Columns {
   const recordOf = (column: SheetColumn) =>
     isParallelArray(sheet, column) ? undefined : sheet.fields?.[column.at]?.names.slice(0, -1).join("\n");
   const records = [...new Set(columns.map(recordOf))];
-  const found = columns.flatMap((column) => {
-    const own = sheet.fields?.[column.at]?.names.at(-1) ?? "";
-    const [plain, isBeside] = [toAlphanumeric(own), recordOf(column) === undefined];
+  const rankedFields = columns.flatMap((column) => {
+    const fieldName = sheet.fields?.[column.at]?.names.at(-1) ?? "";
+    const [normalized, isBeside] = [toAlphanumeric(fieldName), recordOf(column) === undefined];
     // Names of lists may be in the plural, and `documents` came before `titles`.
-    const wanted = isBeside && known === TEXTS ? ["text", "document", ...known] : known;
-    const rank = wanted.findIndex((name) => own === name || plain === name || (isBeside && plain === `${name}s`));
-    const isExact = isBeside ? plain !== wanted[rank] : own === wanted[rank];
+    const preferred = isBeside && knownNames === TEXTS ? ["text", "document", ...knownNames] : knownNames;
+    const rank = preferred.findIndex(
+      (name) => fieldName === name || normalized === name || (isBeside && normalized === `${name}s`),
+    );
+    const isExact = isBeside ? normalized !== preferred[rank] : fieldName === preferred[rank];
     return rank < 0 ? [] : [{ column, order: records.indexOf(recordOf(column)) * 100 + rank * 2 + Number(!isExact) }];
   });
-  return found.toSorted((a, b) => a.order - b.order).map(({ column }) => column);
+  return rankedFields.toSorted((a, b) => a.order - b.order).map(({ column }) => column);
 }
 
 /** The ids and texts among the arrays of an archive, by version 4. */
-function chooseArraysV4(columns: Columns, given: SheetColumn | undefined): Labels {
-  const find = (...wanted: string[]) =>
-    wanted.flatMap((each) => columns.filter(({ name }) => name?.toLowerCase() === each));
-  const [id = given] = given ? [] : find("id", "ids");
-  const [guess] = find("keys", "key", "words", "word", "tokens", "vocab", "index", "uuids");
+function chooseArraysV4(columns: Columns, requestedId: SheetColumn | undefined): Labels {
+  const find = (...lowerCaseNames: string[]) =>
+    lowerCaseNames.flatMap((wantedName) => columns.filter(({ name }) => name?.toLowerCase() === wantedName));
+  const [id = requestedId] = requestedId ? [] : find("id", "ids");
+  const [guessedId] = find("keys", "key", "words", "word", "tokens", "vocab", "index", "uuids");
   const texts = find("text", "texts", "titles", "documents", "sentences", "names", "labels").slice(0, 1);
-  return id ? { id, texts } : { id: guess, mostRepeats: STRICT_DUPLICATE_SHARE, texts };
+  return id ? { id, texts } : { id: guessedId, mostRepeats: STRICT_DUPLICATE_SHARE, texts };
 }
 
 /** The legacy rules considered only fields on the path to the vector, or one level off that path. */
 function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: VectorReadOptions): Labels {
   const { sheet } = survey;
   const { fields = [], keys } = sheet;
-  const way = fields[vector[0]?.at ?? 0]?.names.slice(0, -1) ?? [];
+  const vectorPath = fields[vector[0]?.at ?? 0]?.names.slice(0, -1) ?? [];
   const stepsAside = ({ at }: SheetColumn) => {
     const { names = [], place } = fields[at] ?? {};
     if (place === "beside") return names.length === 1 ? -1 : 2;
-    const shared = names.slice(0, -1).findIndex((name, step) => name !== way[step]);
-    return place === "key" ? 2 : shared < 0 ? 0 : names.length - 1 - shared;
+    const divergenceIndex = names.slice(0, -1).findIndex((name, step) => name !== vectorPath[step]);
+    return place === "key" ? 2 : divergenceIndex < 0 ? 0 : names.length - 1 - divergenceIndex;
   };
   const isPlain = ({ cells, at }: SheetColumn) =>
     fields[at]?.place === "beside" || cells.some((cell) => cellLabel(cell) !== undefined);
-  const seen = survey.columns.filter((column) => !vector.includes(column) && isPlain(column) && stepsAside(column) < 2);
-  const all = seen.toSorted((a, b) => stepsAside(a) - stepsAside(b)).map((column) => legacyColumn(column, false));
-  const own = all.filter((column) => stepsAside(column) < 1);
+  const nearby = survey.columns.filter(
+    (column) => !vector.includes(column) && isPlain(column) && stepsAside(column) < 2,
+  );
+  const candidates = nearby
+    .toSorted((a, b) => stepsAside(a) - stepsAside(b))
+    .map((column) => legacyColumn(column, false));
+  const inRecord = candidates.filter((column) => stepsAside(column) < 1);
   const key = survey.columns[keys?.column ?? -1];
-  const given =
+  const requestedId =
     choices.idColumn === undefined
       ? undefined
-      : findRequestedIdColumn({ sheet, columns: all }, choices.idColumn, choices);
+      : findRequestedIdColumn({ sheet, columns: candidates }, choices.idColumn, choices);
   if (choices.model === 3) {
-    const find = (...names: string[]) => names.flatMap((each) => all.filter(({ name }) => name === each));
-    const beside = find("texts", "documents", "text").filter((column) => isParallelArray(sheet, column));
-    const texts = [...beside.slice(0, 1), ...find(...TEXTS_OF_4).filter((column) => !isParallelArray(sheet, column))];
+    const find = (...names: string[]) =>
+      names.flatMap((wantedName) => candidates.filter(({ name }) => name === wantedName));
+    const parallel = find("texts", "documents", "text").filter((column) => isParallelArray(sheet, column));
+    const texts = [...parallel.slice(0, 1), ...find(...TEXTS_OF_4).filter((column) => !isParallelArray(sheet, column))];
     return {
-      id: given ?? find("ids", "id").find((column) => column.name === "id" || isParallelArray(sheet, column)),
+      id: requestedId ?? find("ids", "id").find((column) => column.name === "id" || isParallelArray(sheet, column)),
       texts,
     };
   }
   if (choices.model === 4) {
-    if (sheet.form === "matrix") return chooseArraysV4(all, given);
-    const [guess] = rankFieldsV4(survey, own, IDS).filter(({ cells }) => cellLabel(cells[0]) !== undefined);
+    if (sheet.form === "matrix") return chooseArraysV4(candidates, requestedId);
+    const [guessedId] = rankFieldsV4(survey, inRecord, IDS).filter(({ cells }) => cellLabel(cells[0]) !== undefined);
     // The user's choice applied only if each record had one vector and no key.
     const isHeard = keys?.counts !== false && !fields.some(({ place }) => place === "around");
-    const id = isHeard ? (given ?? guess) : guess;
-    const texts = rankFieldsV4(survey, all, TEXTS);
+    const id = isHeard ? (requestedId ?? guessedId) : guessedId;
+    const texts = rankFieldsV4(survey, candidates, TEXTS);
     return {
       id: keys?.counts === false && !isParallelArray(sheet, id) ? key : (id ?? key),
       texts: texts.slice(0, isParallelArray(sheet, texts[0]) ? 1 : undefined),
     };
   }
-  const [first] = all;
-  const { name = "", kind, cells = [] } = first ?? {};
+  const [firstColumn] = candidates;
+  const { name = "", kind, cells = [] } = firstColumn ?? {};
   const isOther =
     TEXTS.some((text) => matchesColumnName(name, text)) ||
     (isNumeric(kind) && (!wasIdName(name) || profileColumn(cells).counting));
-  const found = given
-    ? { id: given }
-    : chooseIdV5(own, all, first && !isOther && isDistinct(first) ? first : undefined);
+  const idChoice = requestedId
+    ? { id: requestedId }
+    : chooseIdV5(inRecord, candidates, firstColumn && !isOther && isDistinct(firstColumn) ? firstColumn : undefined);
   const texts = chooseTextV5(
-    all.filter((column) => column !== found.id),
+    candidates.filter((column) => column !== idChoice.id),
     sheet.sample.length,
   );
-  return (keys?.counts === false && !given) || found.id === undefined ? { id: key, texts } : { ...found, texts };
+  return (keys?.counts === false && !requestedId) || idChoice.id === undefined
+    ? { id: key, texts }
+    : { ...idChoice, texts };
 }
 
 /** The decision on the columns by the rules of the model version in `choices`. */
@@ -354,12 +382,12 @@ export function decideLegacyColumns(surveys: readonly SheetSurvey[], choices: Ve
   const tables = hasFields
     ? surveys
     : [surveys.find(({ columns }) => columns.some(({ kind }) => kind === "list")) ?? surveys[0] ?? []].flat();
-  const [given] =
+  const [requestedVector] =
     vectorColumns === undefined
       ? []
       : findRequestedVectorColumns(tables, vectorColumns, choices).toSorted((a, b) => a.rank - b.rank);
-  const [survey, fields] = given
-    ? [given.survey, given.vector]
+  const [survey, fields] = requestedVector
+    ? [requestedVector.survey, requestedVector.vector]
     : hasFields
       ? fieldVector(tables, model)
       : [tables[0], undefined];

@@ -13,7 +13,7 @@ export function isNested(value: unknown): value is object {
 /** The names of a record's parts, or the positions of a list's; empty for any other value. */
 export function childKeys(value: unknown): readonly string[] {
   if (value instanceof Map) return [...value.keys()];
-  if (Array.isArray(value)) return value.map((_, at) => String(at));
+  if (Array.isArray(value)) return value.map((_, index) => String(index));
   return isRecord(value) ? Object.keys(value) : [];
 }
 
@@ -28,14 +28,14 @@ export function childAt(value: unknown, key: string): unknown {
   return typeof part === "function" ? part(key) : part;
 }
 
-/** The first `most` parts of a value, with their keys. */
+/** The first `maxEntries` parts of a value, with their keys. */
 export function* childEntries(
   value: unknown,
-  most = childCount(value),
+  maxEntries = childCount(value),
 ): Generator<readonly [key: string, part: unknown]> {
   for (const key of value instanceof Map || Array.isArray(value) ? value.keys() : childKeys(value)) {
-    if (most <= 0) return;
-    most -= 1;
+    if (maxEntries <= 0) return;
+    maxEntries -= 1;
     yield [String(key), childAt(value, String(key))];
   }
 }
@@ -46,9 +46,9 @@ const TYPE_NAME = /^(?:\$(?!binary)\w+|[SN])$/;
 /** The value without the type that a database put around it, or the address that Vespa adds to a cell of a tensor. */
 export function unwrapTypeTag(value: unknown): unknown {
   if (!isRecord(value) || childCount(value) > 2) return value;
-  const [name = "", second] = childKeys(value);
-  if (name === "address" && second === "value") return childAt(value, second);
-  return second === undefined && TYPE_NAME.test(name) ? childAt(value, name) : value;
+  const [name = "", secondName] = childKeys(value);
+  if (name === "address" && secondName === "value") return childAt(value, secondName);
+  return secondName === undefined && TYPE_NAME.test(name) ? childAt(value, name) : value;
 }
 
 /** The cell at the end of a path of names; undefined if the path does not exist. */

@@ -24,18 +24,19 @@ export function parseNpyHeader(bytes: Uint8Array): NpyArray {
   const view = toDataView(bytes);
   const major = bytes[6] ?? 0;
   const start = major === 1 ? 10 : 12;
-  const isCut = `The file ends at byte ${bytes.length}, within its header: it is truncated.`;
-  if (bytes.length < start) rejectFile(isCut);
+  const truncationMessage = `The file ends at byte ${bytes.length}, within its header: it is truncated.`;
+  if (bytes.length < start) rejectFile(truncationMessage);
   if (major < 1 || major > 3) rejectFile(`Version ${major} of the NumPy format, at byte 6, is not supported.`);
   const data = start + (major === 1 ? view.getUint16(8, true) : view.getUint32(8, true));
-  if (data > bytes.length) rejectFile(isCut);
+  if (data > bytes.length) rejectFile(truncationMessage);
   const text = tryDecodeUtf8(bytes, { start, end: data }) ?? rejectFile(`The header at byte ${start} is not text.`);
-  const [, mark, quotedType, type = quotedType] = /'descr'\s*:\s*(?:'([<>=|]?)([^']*)'|([^,]*))/.exec(text) ?? [];
-  const order = /'fortran_order'\s*:\s*(True|False)/.exec(text)?.[1];
+  const [, byteOrderMark, quotedType, type = quotedType] =
+    /'descr'\s*:\s*(?:'([<>=|]?)([^']*)'|([^,]*))/.exec(text) ?? [];
+  const fortranOrder = /'fortran_order'\s*:\s*(True|False)/.exec(text)?.[1];
   const shape = /'shape'\s*:\s*\(([\d\s,L]*)\)/.exec(text)?.[1];
-  if (order === undefined || shape === undefined) rejectFile("The header gives no shape and order.");
+  if (fortranOrder === undefined || shape === undefined) rejectFile("The header gives no shape and order.");
   const axes = [...shape.matchAll(/\d+/g)].map(([digits]) => Number(digits));
-  return { bytes, type, littleEndian: mark !== ">", axes, byColumns: order === "True", data };
+  return { bytes, type, littleEndian: byteOrderMark !== ">", axes, byColumns: fortranOrder === "True", data };
 }
 
 /** Refuses an array that is not a complete matrix of numbers, or too large. Returns its size and type of numbers. */

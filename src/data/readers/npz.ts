@@ -23,36 +23,45 @@ function checksumsIn(bytes: Uint8Array): readonly number[] {
   let end = bytes.length - END_BYTES;
   while (end > 0 && view.getUint32(end, true) !== DIRECTORY_END) end -= 1;
   const sums: number[] = [];
-  for (let at = view.getUint32(end + 16, true); at + ENTRY_BYTES <= end && view.getUint32(at, true) === ENTRY; ) {
-    sums.push(view.getUint32(at + 16, true));
-    at += ENTRY_BYTES + view.getUint16(at + 28, true) + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
+  for (
+    let offset = view.getUint32(end + 16, true);
+    offset + ENTRY_BYTES <= end && view.getUint32(offset, true) === ENTRY;
+  ) {
+    sums.push(view.getUint32(offset + 16, true));
+    offset +=
+      ENTRY_BYTES +
+      view.getUint16(offset + 28, true) +
+      view.getUint16(offset + 30, true) +
+      view.getUint16(offset + 32, true);
   }
   return sums;
 }
 
 function arraysIn(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
   let size = 0;
-  const order: string[] = [];
+  const entryNames: string[] = [];
   let files: Record<string, Uint8Array>;
   try {
     files = unzipSync(bytes, {
       filter: ({ name, originalSize }) => {
-        order.push(name);
-        const wanted = name.endsWith(".npy");
-        if (wanted) size += originalSize;
-        return wanted && size <= MAX_DECOMPRESSED_BYTES;
+        entryNames.push(name);
+        const isArray = name.endsWith(".npy");
+        if (isArray) size += originalSize;
+        return isArray && size <= MAX_DECOMPRESSED_BYTES;
       },
     });
   } catch (error) {
-    const why = firstErrorLine(error);
-    rejectFile(`The file of ${bytes.length} bytes is not a complete ZIP archive (${why}): it is truncated or damaged.`);
+    const reason = firstErrorLine(error);
+    rejectFile(
+      `The file of ${bytes.length} bytes is not a complete ZIP archive (${reason}): it is truncated or damaged.`,
+    );
   }
   if (size > MAX_DECOMPRESSED_BYTES)
     rejectFile(`The arrays in the file have more than ${MAX_DECOMPRESSED_BYTES / (1 << 30)} GB.`);
   const arrays = new Map<string, NpyArray>();
   const checksums = checksumsIn(bytes);
   for (const [name, content] of Object.entries(files)) {
-    const checksum = checksums[order.lastIndexOf(name)];
+    const checksum = checksums[entryNames.lastIndexOf(name)];
     if (checksum !== undefined && computeCrc32(content) !== checksum) {
       rejectFile(`${name} in the file does not match its checksum: the file is damaged.`);
     }
@@ -70,8 +79,14 @@ function sheetOf(
   choices: VectorReadOptions,
 ): Sheet {
   const [dimension = 0, rows = 1] = matrix.axes.toReversed();
-  const beside = [...arrays].filter(([, each]) => each !== matrix && each.axes.length === 1 && each.axes[0] === rows);
-  const labels = beside.map(([own, array]) => ({ name: own, array, textAt: createNpyLabelReader(array) }));
+  const siblings = [...arrays].filter(
+    ([, array]) => array !== matrix && array.axes.length === 1 && array.axes[0] === rows,
+  );
+  const labels = siblings.map(([arrayName, array]) => ({
+    name: arrayName,
+    array,
+    textAt: createNpyLabelReader(array),
+  }));
   const columns = labels.filter(({ textAt }) => textAt !== undefined);
   const unread = labels.filter(({ array, textAt }) => textAt === undefined && !isSupportedDtype(array.type));
   const cellsOf = (values: unknown, row: number) => [...columns.map(({ textAt }) => textAt?.(row)), values];

@@ -15,7 +15,7 @@ const PYTHON_BYTES = /^(?:bytearray\()?b(["'])(.+)\1\)?$/s;
 
 function bytesInText(text: string): Uint8Array | undefined {
   const [hex, escaped] = [HEX.exec(text)?.[1] ?? "-", PYTHON_BYTES.exec(text)?.[2]];
-  const byteAt = (_: number, at: number) => Number.parseInt(hex.slice(2 * at, 2 * at + 2), 16);
+  const byteAt = (_: number, index: number) => Number.parseInt(hex.slice(2 * index, 2 * index + 2), 16);
   if (hex.length % 2 === 0) return new Uint8Array(hex.length / 2).map(byteAt);
   // Python's b64encode returns bytes too, so base64 may stand inside b'...'.
   if (escaped !== undefined) return bytesInText(escaped) ?? unescapeBytes(binaryStringToBytes(escaped));
@@ -39,7 +39,7 @@ export function decodeMongoVector(cell: unknown): ArrayLike<number> | undefined 
   if (bytes === undefined) return undefined;
   const [[type, padding = 0], data] = [bytes, bytes.subarray(2)];
   if (type === 0x27 || type === 0x03) return decodeNumbers(data, numberType(type === 0x27 ? "f4" : "i1"));
-  const bitAt = (_: unknown, at: number) => ((data[at >> 3] ?? 0) >> (7 - (at & 7))) & 1;
+  const bitAt = (_: unknown, index: number) => ((data[index >> 3] ?? 0) >> (7 - (index & 7))) & 1;
   return type === 0x10 ? Array.from({ length: 8 * data.length - padding }, bitAt) : undefined;
 }
 
@@ -47,7 +47,7 @@ export function decodeMongoVector(cell: unknown): ArrayLike<number> | undefined 
 const PACKINGS: readonly Packing[] = [
   { name: "float32", ...numberType("f4") },
   { name: "float64", ...numberType("f8") },
-  { name: "big-endian bfloat16", size: 2, read: (view, at) => floatOfBits(view.getInt16(at) << 16) },
+  { name: "big-endian bfloat16", size: 2, read: (view, offset) => floatOfBits(view.getInt16(offset) << 16) },
   { name: "big-endian float32", ...numberType("f4", false) },
   { name: "big-endian float64", ...numberType("f8", false) },
   { name: "float16", ...numberType("f2") },
@@ -60,9 +60,10 @@ function floatOfBits(bits: number): number {
 /** True if the numbers have the sizes of embeddings. In a wrong format many are huge or tiny, or every other is 0. */
 function lookLikeEmbeddings(values: readonly number[], largest: number): boolean {
   const sizes = values.map(Math.abs);
-  const odd = sizes.filter((size) => size !== 0 && !(size > 1e-7));
-  const isBlank = (start: number) => sizes.length > 3 && sizes.every((size, at) => at % 2 === start || size === 0);
-  if (odd.length * 10 > sizes.length || isBlank(0) || isBlank(1)) return false;
+  const implausibleSizes = sizes.filter((size) => size !== 0 && !(size > 1e-7));
+  const isBlank = (start: number) =>
+    sizes.length > 3 && sizes.every((size, index) => index % 2 === start || size === 0);
+  if (implausibleSizes.length * 10 > sizes.length || isBlank(0) || isBlank(1)) return false;
   return sizes.some((size) => size > 1e-3) && !sizes.some((size) => size >= largest);
 }
 
@@ -74,14 +75,18 @@ const MIN_UNNAMED_DIMENSION = 4;
  * name suggests vectors (lower `rank`), the more formats are tried. Any bytes are valid int8.
  */
 export function detectPacking(cells: readonly unknown[], rank: number): Packing | undefined {
-  const all = cells.map(bytesInCell).filter((bytes) => bytes !== undefined);
-  if (all.length * 2 <= cells.length) return undefined;
-  const found = PACKINGS.slice(0, rank < 4 ? undefined : 2).find((type) => {
-    if (all.some(({ length }) => length % type.size > 0 || (rank > 2 && length < MIN_UNNAMED_DIMENSION * type.size)))
+  const byteArrays = cells.map(bytesInCell).filter((bytes) => bytes !== undefined);
+  if (byteArrays.length * 2 <= cells.length) return undefined;
+  const packing = PACKINGS.slice(0, rank < 4 ? undefined : 2).find((type) => {
+    if (
+      byteArrays.some(
+        ({ length }) => length % type.size > 0 || (rank > 2 && length < MIN_UNNAMED_DIMENSION * type.size),
+      )
+    )
       return false;
-    const values = all.flatMap((bytes) => [...decodeNumbers(bytes.subarray(0, 1 << 12), type)]);
+    const values = byteArrays.flatMap((bytes) => [...decodeNumbers(bytes.subarray(0, 1 << 12), type)]);
     return lookLikeEmbeddings(values, type.size === 2 ? 100 : 1e6);
   });
   const areDigits = rank < 3 && cells.every((cell) => typeof cell === "string" && /^[\da-f]+$/i.test(cell));
-  return found ?? (areDigits ? { name: "int8", ...numberType("i1") } : undefined);
+  return packing ?? (areDigits ? { name: "int8", ...numberType("i1") } : undefined);
 }

@@ -46,8 +46,8 @@ function neededPart(bytes: Uint8Array, group: RowGroup, names: ReadonlySet<strin
     const [name = ""] = meta?.path_in_schema ?? [];
     if (meta === undefined || !names.has(name)) return [];
     if (!["UNCOMPRESSED", "SNAPPY", ...Object.keys(compressors)].includes(meta.codec)) {
-      const which = `The compression ${meta.codec ?? "(unknown)"} of column ${quoteCell(name)}`;
-      rejectFile(`${which} is not supported. Use Snappy, gzip, Zstandard, LZ4, Brotli or no compression.`);
+      const subject = `The compression ${meta.codec ?? "(unknown)"} of column ${quoteCell(name)}`;
+      rejectFile(`${subject} is not supported. Use Snappy, gzip, Zstandard, LZ4, Brotli or no compression.`);
     }
     // The library reads all pages of a column with lists. Twice the share is kept, since lists may differ in length.
     const size = validateParquetPages(bytes, meta, (2 * rows) / Number(group.num_rows));
@@ -57,40 +57,47 @@ function neededPart(bytes: Uint8Array, group: RowGroup, names: ReadonlySet<strin
 }
 
 export function parquetSheet(bytes: Uint8Array): Promise<Sheet> {
-  const all = metadataOf(bytes);
-  const names = parquetSchema(all).children.map(({ element }) => element.name);
+  const metadata = metadataOf(bytes);
+  const names = parquetSchema(metadata).children.map(({ element }) => element.name);
   const file = { byteLength: bytes.length, slice: (start: number, end?: number) => bytes.slice(start, end).buffer };
   return createTypedSheet({
     names,
-    rows: Number(all.num_rows),
-    pandas: all.key_value_metadata?.find(({ key }) => key === "pandas")?.value,
+    rows: Number(metadata.num_rows),
+    pandas: metadata.key_value_metadata?.find(({ key }) => key === "pandas")?.value,
     notes: [],
-    async read(places, rows, take) {
-      const columns = places.map((at) => names[at] ?? "");
-      let done = 0;
-      for (const whole of all.row_groups) {
-        const count = Math.min(rows - done, Number(whole.num_rows));
+    async read(columnIndexes, rows, onRow) {
+      const columns = columnIndexes.map((columnIndex) => names[columnIndex] ?? "");
+      let rowsDone = 0;
+      for (const rowGroup of metadata.row_groups) {
+        const count = Math.min(rows - rowsDone, Number(rowGroup.num_rows));
         if (count <= 0) continue;
-        const group = neededPart(bytes, whole, new Set(columns), count);
-        const options = { file, metadata: { ...all, row_groups: [group] }, columns, parsers, compressors, utf8: false };
+        const group = neededPart(bytes, rowGroup, new Set(columns), count);
+        const options = {
+          file,
+          metadata: { ...metadata, row_groups: [group] },
+          columns,
+          parsers,
+          compressors,
+          utf8: false,
+        };
         // Rows with a cell for each number are read in portions, since all of them would not fit into memory.
         const haveLists = group.columns.some(({ meta_data }) => meta_data?.path_in_schema.length !== 1);
         const step = haveLists ? count : Math.ceil(MAX_CELLS_PER_BATCH / columns.length);
         for (let rowStart = 0; rowStart < count; rowStart += step) {
           const rowEnd = Math.min(count, rowStart + step);
-          let read: readonly (readonly unknown[])[] = [];
-          const onComplete = (found: typeof read) => {
-            read = found;
+          let batchRows: readonly (readonly unknown[])[] = [];
+          const onComplete = (parsedRows: typeof batchRows) => {
+            batchRows = parsedRows;
           };
           await parquetRead({ ...options, rowStart, rowEnd, onComplete }).catch((error) => {
-            const which = `Rows ${done + rowStart + 1} to ${done + rowEnd}`;
-            rejectFile(`${which} cannot be read: the file is damaged (${firstErrorLine(error)}).`);
+            const subject = `Rows ${rowsDone + rowStart + 1} to ${rowsDone + rowEnd}`;
+            rejectFile(`${subject} cannot be read: the file is damaged (${firstErrorLine(error)}).`);
           });
-          for (const cells of read) take(() => cells);
+          for (const cells of batchRows) onRow(() => cells);
         }
-        done += count;
+        rowsDone += count;
       }
-      if (done < rows) rejectFile(`Row ${done + 1} is missing in the file.`);
+      if (rowsDone < rows) rejectFile(`Row ${rowsDone + 1} is missing in the file.`);
     },
   });
 }

@@ -4,21 +4,26 @@ import { parquetHeader } from "hyparquet/src/column.js";
 import { MAX_DECOMPRESSED_BYTES } from "./gzip.ts";
 import { rejectFile } from "./vectorTable.ts";
 
-function areCounts(values: readonly unknown[], most: number): boolean {
-  return values.every((value) => typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= most);
+function areCounts(values: readonly unknown[], maxCount: number): boolean {
+  return values.every(
+    (value) => typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= maxCount,
+  );
 }
 
-/** Number of values in a page; undefined if its header is impossible. `most`: the number in the whole column chunk. */
-function valuesIn(header: PageHeader, most: number): number | undefined {
-  const { data_page_header: one, data_page_header_v2: two, dictionary_page_header: words } = header;
-  const counts = [(one ?? two ?? words)?.num_values, ...(two === undefined ? [] : [two.num_nulls, two.num_rows])];
+/** Number of values in a page; undefined if its header is impossible. `maxCount`: the number in the whole column chunk. */
+function valuesIn(header: PageHeader, maxCount: number): number | undefined {
+  const { data_page_header: pageV1, data_page_header_v2: two, dictionary_page_header: dictionary } = header;
+  const counts = [
+    (pageV1 ?? two ?? dictionary)?.num_values,
+    ...(two === undefined ? [] : [two.num_nulls, two.num_rows]),
+  ];
   const levels = two === undefined ? [] : [two.definition_levels_byte_length, two.repetition_levels_byte_length];
-  if (!areCounts(counts, most) || !areCounts(levels, header.compressed_page_size)) return undefined;
-  return words === undefined ? counts[0] : 0;
+  if (!areCounts(counts, maxCount) || !areCounts(levels, header.compressed_page_size)) return undefined;
+  return dictionary === undefined ? counts[0] : 0;
 }
 
-function refuseAt(at: number): never {
-  rejectFile(`The file is damaged at byte ${at}, where a data page should start.`);
+function refuseAt(offset: number): never {
+  rejectFile(`The file is damaged at byte ${offset}, where a data page should start.`);
 }
 
 /**
@@ -30,23 +35,26 @@ export function validateParquetPages(bytes: Uint8Array, meta: ColumnMetaData, sh
   const end = start + Number(meta.total_compressed_size);
   if (!areCounts([start, end], bytes.length) || end < start) refuseAt(Math.min(Math.max(0, start), bytes.length));
   const reader = { view: new DataView(bytes.buffer, bytes.byteOffset + start, end - start), offset: 0 };
-  const most = Number(meta.num_values);
-  let seen = 0;
-  while (reader.offset < end - start && seen <= most * share) {
-    const at = start + reader.offset;
+  const maxCount = Number(meta.num_values);
+  let valuesSeen = 0;
+  while (reader.offset < end - start && valuesSeen <= maxCount * share) {
+    const offset = start + reader.offset;
     let header: PageHeader;
     try {
       header = parquetHeader(reader);
     } catch {
-      refuseAt(at);
+      refuseAt(offset);
     }
     const size = header.compressed_page_size;
-    const unpacked = Math.min(Number(meta.total_uncompressed_size), MAX_DECOMPRESSED_BYTES);
-    if (!areCounts([size], end - start - reader.offset) || !areCounts([header.uncompressed_page_size], unpacked))
-      refuseAt(at);
-    seen += valuesIn(header, most) ?? refuseAt(at);
-    if (seen > most) refuseAt(at);
+    const maxUnpackedBytes = Math.min(Number(meta.total_uncompressed_size), MAX_DECOMPRESSED_BYTES);
+    if (
+      !areCounts([size], end - start - reader.offset) ||
+      !areCounts([header.uncompressed_page_size], maxUnpackedBytes)
+    )
+      refuseAt(offset);
+    valuesSeen += valuesIn(header, maxCount) ?? refuseAt(offset);
+    if (valuesSeen > maxCount) refuseAt(offset);
     reader.offset += size;
   }
-  return seen < most * Math.min(1, share) ? refuseAt(end) : reader.offset;
+  return valuesSeen < maxCount * Math.min(1, share) ? refuseAt(end) : reader.offset;
 }

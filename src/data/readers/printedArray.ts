@@ -1,16 +1,16 @@
 /** Reads the text that NumPy's `print(array)` writes for a matrix: nested brackets, no commas, and wrapped rows. */
 import { rejectFile } from "./vectorTable.ts";
 
-const NUMBER = String.raw`[-+]?(?:\d+\.?\d*(?:e[-+]?\d+)?|nan|inf)`;
-const MATRIX_START = new RegExp(String.raw`^\[\[ *${NUMBER}\s+${NUMBER}[\s\]]`);
+const NUMBER_PATTERN = String.raw`[-+]?(?:\d+\.?\d*(?:e[-+]?\d+)?|nan|inf)`;
+const MATRIX_START = new RegExp(String.raw`^\[\[ *${NUMBER_PATTERN}\s+${NUMBER_PATTERN}[\s\]]`);
 const ADVICE = 'Save the array with numpy.save("vectors.npy", array) and open that file.';
 
 /**
  * Rewrites a printed matrix as one bracketed list for each row, keeping the line numbers. Returns undefined if the file,
- * whose first characters are `beginning`, is something else.
+ * whose first characters are `prefix`, is something else.
  */
-export function printedArrayAsLines(bytes: Uint8Array, beginning: string): Uint8Array | undefined {
-  if (!MATRIX_START.test(beginning)) return undefined;
+export function printedArrayAsLines(bytes: Uint8Array, prefix: string): Uint8Array | undefined {
+  if (!MATRIX_START.test(prefix)) return undefined;
   const text = new TextDecoder().decode(bytes).trimEnd();
   const ellipsis = text.indexOf("...");
   if (ellipsis >= 0) {

@@ -54,10 +54,11 @@ function isNumberLike(cell: string): boolean {
 }
 
 /** Counts the usual names in a row that could be a header. A name such as "Product name" counts as half. */
-function countKnownNames(row: Row, below: readonly Row[]): number {
+function countKnownNames(row: Row, rowsBelow: readonly Row[]): number {
   const names = row.filter(
-    (cell, at) =>
-      isKnownName(cell) && below.filter((other) => other[at] === cell && `${other}` !== `${row}`).length === 0,
+    (cell, index) =>
+      isKnownName(cell) &&
+      rowsBelow.filter((otherRow) => otherRow[index] === cell && `${otherRow}` !== `${row}`).length === 0,
   );
   // "A", "Price" and "Location" are also ordinary cells, so they need another name beside them or numbers below.
   const isWeak = (name: string): boolean =>
@@ -65,7 +66,7 @@ function countKnownNames(row: Row, below: readonly Row[]): number {
     (isQuantityName(name) &&
       !Number.isFinite(rankColumnName(name, KNOWN_NAMES)) &&
       shareOfCells(
-        below.map((other) => other[row.indexOf(name)]),
+        rowsBelow.map((otherRow) => otherRow[row.indexOf(name)]),
         (text) => /\d/.test(text),
       ) < 0.5);
   if (names.every(isWeak)) return 0;
@@ -74,12 +75,12 @@ function countKnownNames(row: Row, below: readonly Row[]): number {
 }
 
 /** True if a row has a word above numbers, or only short names with one above sentences or capitalised texts. */
-function differsFromRows(row: Row, below: readonly Row[]): boolean {
+function differsFromRows(row: Row, rowsBelow: readonly Row[]): boolean {
   const areNames = !row.some((cell) => isSentence(cell) || isNumberLike(cell));
-  return row.some((cell, at) => {
+  return row.some((cell, index) => {
     const isAbove = (test: (text: string) => boolean): boolean =>
       shareOfCells(
-        below.map((other) => other[at]),
+        rowsBelow.map((otherRow) => otherRow[index]),
         test,
       ) > 0.9;
     if (isMissing(cell) || isNumberLike(cell)) return false;
@@ -92,25 +93,31 @@ function differsFromRows(row: Row, below: readonly Row[]): boolean {
 
 /** `rows` are the first records of a file, without the empty ones. */
 export function detectProseLayout(rows: readonly Row[]): ProseLayout {
-  const usual =
+  const usualWidth =
     mostFrequent(
       rows
         .map(({ length }) => length)
         .filter((length) => length > 1)
         .reverse(),
     ) ?? 1;
-  const top = rows.slice(0, MAX_TITLE_ROWS + 1);
-  const counts = top.map((row, at) => {
-    const [above, below] = [rows.slice(0, at), rows.slice(at + 1)];
-    if (usual > 1 && countFilled(row) < 2 && row[0] !== "" && below.some((other) => countFilled(other) > 1)) return 0;
-    const count = countKnownNames(row, below);
+  const topRows = rows.slice(0, MAX_TITLE_ROWS + 1);
+  const counts = topRows.map((row, index) => {
+    const [rowsAbove, rowsBelow] = [rows.slice(0, index), rows.slice(index + 1)];
+    if (
+      usualWidth > 1 &&
+      countFilled(row) < 2 &&
+      row[0] !== "" &&
+      rowsBelow.some((otherRow) => countFilled(otherRow) > 1)
+    )
+      return 0;
+    const count = countKnownNames(row, rowsBelow);
     const followsTitles =
-      above.filter((title) => countFilled(title) >= countFilled(row)).length <= (count >= 2 ? 2 : 0);
+      rowsAbove.filter((title) => countFilled(title) >= countFilled(row)).length <= (count >= 2 ? 2 : 0);
     const headsList =
-      usual === 1 &&
-      at < 3 &&
+      usualWidth === 1 &&
+      index < 3 &&
       count >= 1 &&
-      [above, below].every((part) => shareOfCells(part.flat(), (text) => countWords(text) > 1) > 0.9);
+      [rowsAbove, rowsBelow].every((part) => shareOfCells(part.flat(), (text) => countWords(text) > 1) > 0.9);
     return followsTitles || headsList ? count : 0;
   });
   const knownNames = Math.max(0, ...counts);
@@ -119,28 +126,29 @@ export function detectProseLayout(rows: readonly Row[]): ProseLayout {
       ? counts.indexOf(knownNames)
       : Math.max(
           0,
-          top.findIndex((row) => countFilled(row) > 1 && row.length >= usual - 1),
+          topRows.findIndex((row) => countFilled(row) > 1 && row.length >= usualWidth - 1),
         );
-  const [first = [], ...below] = rows.slice(start);
-  const header = knownNames >= 1 || differsFromRows(first, below) ? first.map((name) => name.trim()) : undefined;
-  const body = header ? below : rows;
+  const [firstRow = [], ...rowsBelow] = rows.slice(start);
+  const header =
+    knownNames >= 1 || differsFromRows(firstRow, rowsBelow) ? firstRow.map((name) => name.trim()) : undefined;
+  const body = header ? rowsBelow : rows;
   // R gives its column of row numbers no name.
   const hasIndex =
-    header?.length === usual - 1 &&
-    body.every((row, at) => row.length === usual && row[0] === String(at + 1) && row.at(-1) !== "") &&
+    header?.length === usualWidth - 1 &&
+    body.every((row, index) => row.length === usualWidth && row[0] === String(index + 1) && row.at(-1) !== "") &&
     !isIdName(header[0] ?? "");
-  const width = header === undefined || hasIndex ? usual : header.length;
-  const even = body.filter((row) => row.length >= width && countFilled(row.slice(width)) === 0);
+  const width = header === undefined || hasIndex ? usualWidth : header.length;
+  const evenRows = body.filter((row) => row.length >= width && countFilled(row.slice(width)) === 0);
   return {
     titles: header
       ? start
       : Math.max(
           0,
-          top.findIndex((row) => row.length > 1),
+          topRows.findIndex((row) => row.length > 1),
         ),
     header: hasIndex ? ["", ...header] : header,
     knownNames,
     width,
-    evenness: body.length === 0 ? 1 : even.length / body.length,
+    evenness: body.length === 0 ? 1 : evenRows.length / body.length,
   };
 }

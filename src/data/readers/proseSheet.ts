@@ -37,17 +37,17 @@ interface Trial extends ProseLayout {
 /** Replaces each CR that ends a line by itself. Positions stay the same, because messages name them. */
 function unifyLineEndings(file: Uint8Array): Uint8Array {
   let bytes = file;
-  for (let at = file.indexOf(CARRIAGE_RETURN); at >= 0; at = file.indexOf(CARRIAGE_RETURN, at + 1)) {
-    if (file[file[at + 1] === CARRIAGE_RETURN ? at + 2 : at + 1] === LINE_FEED) continue;
+  for (let index = file.indexOf(CARRIAGE_RETURN); index >= 0; index = file.indexOf(CARRIAGE_RETURN, index + 1)) {
+    if (file[file[index + 1] === CARRIAGE_RETURN ? index + 2 : index + 1] === LINE_FEED) continue;
     if (bytes === file) bytes = file.slice();
-    bytes[at] = LINE_FEED;
+    bytes[index] = LINE_FEED;
   }
   return bytes;
 }
 
 function* scanFilledRecords(bytes: Uint8Array, style: CsvDialect, from: TextLine): Generator<TextLine> {
-  const nothing = [...WHITESPACE_BYTES, QUOTE, style.separator.charCodeAt(0)];
-  for (const record of scanRecords(bytes, style, from)) if (!containsOnlyBytes(bytes, record, nothing)) yield record;
+  const blankBytes = [...WHITESPACE_BYTES, QUOTE, style.separator.charCodeAt(0)];
+  for (const record of scanRecords(bytes, style, from)) if (!containsOnlyBytes(bytes, record, blankBytes)) yield record;
 }
 
 function isBorder(bytes: Uint8Array, record: TextLine, { separator }: CsvDialect): boolean {
@@ -66,17 +66,17 @@ function tryDialect(bytes: Uint8Array, from: TextLine, style: CsvDialect): Trial
   );
   if (isValid || rows.length > 2) return { style, rows, ...detectProseLayout(rows) };
   // Too few rows precede the wrong quote to show the layout.
-  const plain = tryDialect(bytes, from, { ...style, quotes: false });
-  const unquoted = plain.rows.map((row) => row.map((cell) => cell.replaceAll('"', "")));
-  return { style, rows: unquoted, ...detectProseLayout(unquoted), evenness: 0 };
+  const quotelessTrial = tryDialect(bytes, from, { ...style, quotes: false });
+  const unquotedRows = quotelessTrial.rows.map((row) => row.map((cell) => cell.replaceAll('"', "")));
+  return { style, rows: unquotedRows, ...detectProseLayout(unquotedRows), evenness: 0 };
 }
 
 /** Tells separators from punctuation. In a sentence, a comma is followed by a space or groups a number's digits. */
 function isSeparated(row: readonly string[], { separator, padded }: CsvDialect): boolean {
   if (separator === "\t" || separator === "|") return countFilled(row) > 1;
-  const isInNumber = (at: number): boolean =>
-    separator === "," && /\d$/.test(row[at - 1] ?? "") && /^\d{3}\b/.test(row[at] ?? "");
-  return !padded && row.some((cell, at) => at > 0 && /^\S/.test(cell) && !isInNumber(at));
+  const isInNumber = (offset: number): boolean =>
+    separator === "," && /\d$/.test(row[offset - 1] ?? "") && /^\d{3}\b/.test(row[offset] ?? "");
+  return !padded && row.some((cell, index) => index > 0 && /^\S/.test(cell) && !isInNumber(index));
 }
 
 /** Without the extension of a table, it takes tabs or a usual header to split the lines. */
@@ -87,15 +87,15 @@ function isTable({ style, rows, titles, knownNames, width, evenness }: Trial, is
   if (isTableFile) return hasHeader || hasCells || knownNames >= 2;
   const isEven = evenness >= MIN_EVENNESS;
   // A header with spaces after its commas could be a sentence, unless most other lines are split alike.
-  const alike = rows.filter((row) => row.length === width && `${row}` !== `${rows[titles]}`);
-  if (knownNames >= 2 && alike.length * 2 >= rows.length) return true;
+  const sameWidthRows = rows.filter((row) => row.length === width && `${row}` !== `${rows[titles]}`);
+  if (knownNames >= 2 && sameWidthRows.length * 2 >= rows.length) return true;
   return (hasHeader && (isEven || knownNames >= 2)) || (style.separator === "\t" && hasCells && isEven);
 }
 
-function chooseDialect(bytes: Uint8Array, from: TextLine, ending: string, said: string | undefined): Trial {
+function chooseDialect(bytes: Uint8Array, from: TextLine, extension: string, delimiter: string | undefined): Trial {
   const trySeparator = (separator: string): Trial => tryDialect(bytes, from, detectQuoting(bytes, from, separator));
-  if (said !== undefined) return trySeparator(said);
-  const isTableFile = TABLE_EXTENSION.test(ending);
+  if (delimiter !== undefined) return trySeparator(delimiter);
+  const isTableFile = TABLE_EXTENSION.test(extension);
   const lines = tryDialect(bytes, from, { separator: NO_SEPARATOR, quotes: false });
   const hasLine = (test: (line: string) => boolean): boolean => lines.rows.flat().some(test);
   const [table] = CANDIDATE_SEPARATORS.filter((separator) => hasLine((line) => line.includes(separator)))
@@ -110,8 +110,8 @@ function chooseDialect(bytes: Uint8Array, from: TextLine, ending: string, said: 
   if (table !== undefined) return table;
   if (!isTableFile) return { ...lines, header: undefined, titles: 0 };
   // In a column that was typed by hand, a sentence may begin with a quotation.
-  const quotes = detectQuoting(bytes, from, NO_SEPARATOR).quotes || !hasLine((line) => /^"[^"]+"[^"]/.test(line));
-  return tryDialect(bytes, from, { separator: NO_SEPARATOR, quotes });
+  const hasQuotes = detectQuoting(bytes, from, NO_SEPARATOR).quotes || !hasLine((line) => /^"[^"]+"[^"]/.test(line));
+  return tryDialect(bytes, from, { separator: NO_SEPARATOR, quotes: hasQuotes });
 }
 
 /** A header with unusual names may look like a row. It is a header after all if the user names one of its cells. */
@@ -146,46 +146,53 @@ function feedRows(
   const split = createCellSplitter(style);
   const shortRows: string[] = [];
   const mergedLines: number[] = [];
-  let above = titles + Number(header !== undefined);
+  let rowsToSkip = titles + Number(header !== undefined);
   let end: number | undefined;
   for (const record of scanFilledRecords(bytes, style, from)) {
     let emptyLines = end === undefined ? 0 : -1;
-    for (let at = end ?? from.start; at < record.start; at += 1) if (bytes[at] === LINE_FEED) emptyLines += 1;
+    for (let index = end ?? from.start; index < record.start; index += 1)
+      if (bytes[index] === LINE_FEED) emptyLines += 1;
     end = record.end;
     if (isBorder(bytes, record, style)) continue;
-    above -= 1;
-    if (above < 0 && emptyLines > 0) skipLines?.(record.line - emptyLines, emptyLines);
-    if (above < 0 && table.passesOver()) continue;
+    rowsToSkip -= 1;
+    if (rowsToSkip < 0 && emptyLines > 0) skipLines?.(record.line - emptyLines, emptyLines);
+    if (rowsToSkip < 0 && table.passesOver()) continue;
     const text = tryDecodeUtf8(bytes, record) ?? rejectEncoding(`Line ${record.line}`, record);
-    if (above >= 0) continue;
-    const [cells, place] = [split(text), formatRowLocation(table.rows + 1, record.line)];
+    if (rowsToSkip >= 0) continue;
+    const [cells, location] = [split(text), formatRowLocation(table.rows + 1, record.line)];
     if (countFilled(cells.slice(width)) > 0) {
       const advice = `Put a text that contains ${quoteCell(style.separator)} into double quotes.`;
-      rejectFile(`${place} has ${formatCountedNoun(cells.length, "column")}, but the table has ${width}. ${advice}`);
+      rejectFile(`${location} has ${formatCountedNoun(cells.length, "column")}, but the table has ${width}. ${advice}`);
     }
-    if (cells.length < width) shortRows.push(place.toLowerCase());
+    if (cells.length < width) shortRows.push(location.toLowerCase());
     if (spansRows(text, trial)) mergedLines.push(record.line);
     take(cells, record.end / bytes.length, record.line);
   }
-  const short = `Missing cells were read as empty in ${formatCountedNoun(shortRows.length, "row")} with fewer than ${width} columns, first in ${shortRows[0]}.`;
+  const shortRowWarning = `Missing cells were read as empty in ${formatCountedNoun(shortRows.length, "row")} with fewer than ${width} columns, first in ${shortRows[0]}.`;
   const merged = `Quotes join lines that look like separate rows in ${formatCountedNoun(mergedLines.length, "item")}, first in line ${mergedLines[0]}. Check for a stray quote.`;
   return [
     ...describeLayout(trial),
-    ...(shortRows.length > 0 ? [short] : []),
+    ...(shortRows.length > 0 ? [shortRowWarning] : []),
     ...(mergedLines.length > 0 ? [merged] : []),
   ];
 }
 
-/** `ending` is the file's extension. */
-export function readProseSheet(file: Uint8Array, ending: string, choices: VectorReadOptions): Sheet {
+/** `extension` is the file's extension. */
+export function readProseSheet(file: Uint8Array, extension: string, choices: VectorReadOptions): Sheet {
   const bytes = unifyLineEndings(file);
   const { separator } = readPreamble(bytes);
   // Only the line "sep=;" is skipped, because an item or a header may begin with "#".
-  const [, second] = scanRecords(bytes);
-  const from = separator !== undefined && second ? second : { start: textStart(bytes), end: bytes.length, line: 1 };
+  const [, secondRecord] = scanRecords(bytes);
+  const from =
+    separator !== undefined && secondRecord ? secondRecord : { start: textStart(bytes), end: bytes.length, line: 1 };
   // The chosen separator applies to the data file. A query file may use another.
-  const detected = chooseDialect(bytes, from, ending, (choices.queries ? undefined : choices.separator) ?? separator);
-  const trial = applyNamedColumns(detected, choices);
+  const dialectTrial = chooseDialect(
+    bytes,
+    from,
+    extension,
+    (choices.queries ? undefined : choices.separator) ?? separator,
+  );
+  const trial = applyNamedColumns(dialectTrial, choices);
   const { header, width, rows, titles } = trial;
   const body = rows.slice(titles + Number(header !== undefined));
   const sample = haveDecimalCommas(body) ? body.map((row) => row.map(withDecimalPoint)) : body;

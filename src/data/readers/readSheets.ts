@@ -19,15 +19,17 @@ import {
 
 /** For example: "Ids: column 1. Texts: none. Vectors: column 2." */
 function describeChosenColumns({ sheet, id, texts, joinsTexts, vector }: ColumnDecision): string {
-  const named = ({ at, name }: SheetColumn, path: readonly string[] = []) => {
+  const describeColumn = ({ at, name }: SheetColumn, path: readonly string[] = []) => {
     if (sheet.fields?.[at]?.place === "key") return "the keys";
-    const whole = [...path, name].filter(Boolean).join(".");
-    return whole ? quoteCell(whole) : sheet.fields ? "each list" : `column ${at + 1}`;
+    const fullName = [...path, name].filter(Boolean).join(".");
+    return fullName ? quoteCell(fullName) : sheet.fields ? "each list" : `column ${at + 1}`;
   };
   const path = sheet.fields && vector.length === 1 ? sheet.path : [];
-  const ends = vector.filter((_, at) => at === 0 || at === vector.length - 1).map((column) => named(column, path));
-  const text = (joinsTexts ? texts : texts.slice(0, 1)).map((column) => named(column)).join(" and ");
-  return `Ids: ${id ? named(id) : "row numbers"}. Texts: ${text || "none"}. Vectors: ${ends.join(" to ")}.`;
+  const endNames = vector
+    .filter((_, index) => index === 0 || index === vector.length - 1)
+    .map((column) => describeColumn(column, path));
+  const text = (joinsTexts ? texts : texts.slice(0, 1)).map((column) => describeColumn(column)).join(" and ");
+  return `Ids: ${id ? describeColumn(id) : "row numbers"}. Texts: ${text || "none"}. Vectors: ${endNames.join(" to ")}.`;
 }
 
 type VectorReader = (cells: readonly unknown[]) => ArrayLike<number> | string;
@@ -39,36 +41,36 @@ type VectorReader = (cells: readonly unknown[]) => ArrayLike<number> | string;
 function createMultiColumnReader(
   { sheet, vector }: ColumnDecision,
   choices: VectorReadOptions,
-  place: () => string,
+  location: () => string,
 ): VectorReader {
-  const read = sheet.numberOf ?? parseCellNumber;
+  const parseNumber = sheet.numberOf ?? parseCellNumber;
   const columns = vector.map(({ at }) => at);
   const values = new Float64Array(columns.length);
-  const refuseCell = (cell: unknown, at: number) => {
-    const name = sheet.header?.[at];
-    const where = `column ${at + 1}${name === undefined ? "" : ` (${quoteCell(name)})`}`;
-    return rejectFile(`${place()}: ${describeCell(cell)} in ${where} is not a number.`, {
+  const refuseCell = (cell: unknown, index: number) => {
+    const name = sheet.header?.[index];
+    const columnText = `column ${index + 1}${name === undefined ? "" : ` (${quoteCell(name)})`}`;
+    return rejectFile(`${location()}: ${describeCell(cell)} in ${columnText} is not a number.`, {
       canLeaveOut: isMissing(cell),
     });
   };
   return (cells) => {
-    let gap = -1;
-    for (let at = 0; at < columns.length; at += 1) {
-      const column = columns[at] ?? 0;
+    let gapIndex = -1;
+    for (let index = 0; index < columns.length; index += 1) {
+      const column = columns[index] ?? 0;
       const cell = cells[column];
-      const value = typeof cell === "string" ? read(cell) : cellNumber(cell);
+      const value = typeof cell === "string" ? parseNumber(cell) : cellNumber(cell);
       if (value === undefined && !isMissing(cell)) refuseCell(cell, column);
-      if (value === undefined && gap < 0 && typeof cell === "string") gap = column;
-      values[at] = value ?? Number.NaN;
+      if (value === undefined && gapIndex < 0 && typeof cell === "string") gapIndex = column;
+      values[index] = value ?? Number.NaN;
     }
-    const isRefused = gap >= 0 && choices.leavesOutNonFinite !== true && !values.every(Number.isNaN);
-    return isRefused ? refuseCell(cells[gap], gap) : values;
+    const isRefused = gapIndex >= 0 && choices.leavesOutNonFinite !== true && !values.every(Number.isNaN);
+    return isRefused ? refuseCell(cells[gapIndex], gapIndex) : values;
   };
 }
 
-function idIn(cell: unknown, place: string): string {
-  if (cell === null || cell === undefined) rejectFile(`${place} has no id.`);
-  return cellLabel(cell) ?? rejectFile(`${place}: the id is ${describeCell(cell)}, not a string or a number.`);
+function idIn(cell: unknown, location: string): string {
+  if (cell === null || cell === undefined) rejectFile(`${location} has no id.`);
+  return cellLabel(cell) ?? rejectFile(`${location}: the id is ${describeCell(cell)}, not a string or a number.`);
 }
 
 async function readRows(decision: ColumnDecision, choices: VectorReadOptions): Promise<ReadTable> {
@@ -76,39 +78,44 @@ async function readRows(decision: ColumnDecision, choices: VectorReadOptions): P
   const id = choices.queries === true ? undefined : decision.id?.at;
   const table = new TableBuilder(choices, sheet.rows);
   const list = vector.length === 1 && !isNumeric(vector[0]?.kind) ? vector[0] : undefined;
-  let place = "";
-  const read: VectorReader = list
+  let location = "";
+  const readVector: VectorReader = list
     ? (cells) => parseCellVector(cells[list.at], list.packing)
-    : createMultiColumnReader(decision, choices, () => place);
-  const first = list?.cells.map((cell) => parseCellVector(cell, list.packing)).find(isPresentVector);
+    : createMultiColumnReader(decision, choices, () => location);
+  const firstVector = list?.cells.map((cell) => parseCellVector(cell, list.packing)).find(isPresentVector);
   const notes = await sheet.feed({
     table,
     choices,
     id,
     wanted: [...vector, ...texts].map(({ at }) => at).concat(id ?? []),
-    dimension: list ? (first?.length ?? 0) : vector.length,
-    take(cells, share, line) {
-      place = formatRowLocation(table.rows + 1, line);
-      const values = read(cells);
-      if (typeof values === "string") rejectFile(`${place}: ${values}.`);
-      if (!isPresentVector(values)) return table.leaveOut(place);
+    dimension: list ? (firstVector?.length ?? 0) : vector.length,
+    take(cells, progress, line) {
+      location = formatRowLocation(table.rows + 1, line);
+      const values = readVector(cells);
+      if (typeof values === "string") rejectFile(`${location}: ${values}.`);
+      if (!isPresentVector(values)) return table.leaveOut(location);
       const text = decision.joinsTexts
         ? joinTextCells(cells, texts)
         : texts.map(({ at }) => textOf(cells[at])).find(Boolean);
-      table.add({ place, values, text, id: id === undefined ? undefined : idIn(cells[id], place) }, share);
+      table.add(
+        { place: location, values, text, id: id === undefined ? undefined : idIn(cells[id], location) },
+        progress,
+      );
     },
   });
-  const { isNumbered, ...found } = table.finish(idSource);
+  const { isNumbered, ...finishedTable } = table.finish(idSource);
   const rejected = idSource?.areTexts && decision.id ? [decision.id] : texts;
   return {
-    ...found,
+    ...finishedTable,
     taken: describeChosenColumns(isNumbered ? { ...decision, id: undefined, texts: rejected } : decision),
-    columns: sheet.header?.filter((name, at) => !sheet.fields || (name !== "" && sheet.fields[at]?.place !== "key")),
+    columns: sheet.header?.filter(
+      (name, index) => !sheet.fields || (name !== "" && sheet.fields[index]?.place !== "key"),
+    ),
     notes: [
-      ...found.notes,
+      ...finishedTable.notes,
       ...notes,
       ...decision.notes,
-      ...findSanityWarnings(found.table, sheet.header !== undefined),
+      ...findSanityWarnings(finishedTable.table, sheet.header !== undefined),
     ],
   };
 }
@@ -131,13 +138,13 @@ function applyTextColumn(decision: ColumnDecision, survey: SheetSurvey, choices:
 export async function readSheets(sheets: readonly Sheet[], choices: VectorReadOptions): Promise<ReadTable> {
   const surveys = sheets.filter(({ sample }) => sample.length > 0).map((sheet) => surveySheet(sheet, choices));
   if (surveys.length === 0) rejectFile("The file has no rows.");
-  const guess = ((choices.model ?? 6) >= 6 ? decideColumns : decideLegacyColumns)(surveys, choices);
-  const survey = surveys.find(({ sheet }) => sheet === guess.sheet) ?? surveySheet(guess.sheet, choices);
-  const decision = applyTextColumn(guess, survey, choices);
+  const detection = ((choices.model ?? 6) >= 6 ? decideColumns : decideLegacyColumns)(surveys, choices);
+  const survey = surveys.find(({ sheet }) => sheet === detection.sheet) ?? surveySheet(detection.sheet, choices);
+  const decision = applyTextColumn(detection, survey, choices);
   try {
-    const read = await readRows(decision, choices);
-    if (choices.vectorColumns !== undefined || looksLikeEmbedding(survey, decision.vector)) return read;
-    return { ...read, doubt: { message: describeDoubtedColumns(decision.vector), textColumn: undefined } };
+    const table = await readRows(decision, choices);
+    if (choices.vectorColumns !== undefined || looksLikeEmbedding(survey, decision.vector)) return table;
+    return { ...table, doubt: { message: describeDoubtedColumns(decision.vector), textColumn: undefined } };
   } catch (error) {
     throw error instanceof VectorFileError
       ? new VectorFileError({ ...error.problem, taken: describeChosenColumns(decision) })

@@ -48,12 +48,13 @@ function rejectVectorFormat(): never {
 
 const TEXT_FORMATS: Omit<ContentReader<never>, "readSheets"> = {
   kind: "texts",
-  findSheets(text, ending, choices) {
-    if (BINARY_EXTENSION.test(ending) || ending === "vec") rejectVectorFormat();
-    const beginning = readBeginning(text);
-    if (/json/.test(ending) || SURELY_JSON.test(beginning)) return readJsonSheets(text, choices, ending, findTextPaths);
-    const dump = ending === "sql" || SURELY_SQL.test(beginning) ? readSqlDumpSheets(text) : undefined;
-    return dump ?? [readProseSheet(text, ending, choices)];
+  findSheets(text, extension, choices) {
+    if (BINARY_EXTENSION.test(extension) || extension === "vec") rejectVectorFormat();
+    const prefix = readBeginning(text);
+    if (/json/.test(extension) || SURELY_JSON.test(prefix))
+      return readJsonSheets(text, choices, extension, findTextPaths);
+    const dump = extension === "sql" || SURELY_SQL.test(prefix) ? readSqlDumpSheets(text) : undefined;
+    return dump ?? [readProseSheet(text, extension, choices)];
   },
   readMatrix: rejectVectorFormat,
 };
@@ -65,9 +66,9 @@ function findNumbers(survey: SheetSurvey): readonly VectorCandidate[] {
 function hasEmbedding(survey: SheetSurvey): boolean {
   const { sample, width } = survey.sheet;
   // A list whose quotes are damaged spills over the last column.
-  const spilled = sample.map((row) => row.slice(width).join() || "none");
+  const extraCells = sample.map((row) => row.slice(width).join() || "none");
   return (
-    holdsRowsOfNumbers({ cells: spilled }) ||
+    holdsRowsOfNumbers({ cells: extraCells }) ||
     survey.columns.some((column) => suggestsVectors(column, survey)) ||
     findNumbers(survey).some(({ vector }) => looksLikeEmbedding(survey, vector))
   );
@@ -84,7 +85,7 @@ function formatTableName({ sheet }: SheetSurvey): string {
 
 /** Takes the table with the most text, among those that have the user's columns. */
 function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): TextChoice {
-  const { textColumn: given, queries } = choices;
+  const { textColumn: requestedColumn, queries } = choices;
   const surveys = sheets
     .filter(({ sample }) => sample.length > 0)
     .map((sheet) => surveySheet(sheet, {}))
@@ -93,23 +94,26 @@ function chooseTexts(sheets: readonly Sheet[], choices: VectorReadOptions): Text
   const chooseBy = (find: (survey: SheetSurvey) => readonly SheetColumn[] | undefined) =>
     surveys.map((survey) => ({ survey, columns: find(survey) ?? [] })).filter(({ columns }) => columns.length > 0);
   const guesses = chooseBy(guessTextColumns);
-  const [requested] = given === undefined ? [] : chooseBy((survey) => findTextColumns(survey, given, choices));
+  const [requested] =
+    requestedColumn === undefined ? [] : chooseBy((survey) => findTextColumns(survey, requestedColumn, choices));
   // The option describes the data file, so a query file need not match it.
-  if (given !== undefined && requested === undefined && !queries) {
+  if (requestedColumn !== undefined && requested === undefined && !queries) {
     if (surveys.every(isPlainList))
-      rejectFile(`The file is a list of texts without a header, so it has no column ${quoteCell(given)}.`);
-    const unknown = given.split("+").find((part) => !surveys.some((survey) => findTextColumns(survey, part, choices)));
-    rejectUnknownColumn("text-column", unknown || given, surveys);
+      rejectFile(`The file is a list of texts without a header, so it has no column ${quoteCell(requestedColumn)}.`);
+    const unknown = requestedColumn
+      .split("+")
+      .find((part) => !surveys.some((survey) => findTextColumns(survey, part, choices)));
+    rejectUnknownColumn("text-column", unknown || requestedColumn, surveys);
   }
   const { survey, columns } =
     requested ?? guesses[0] ?? rejectFile("No texts were found: the first rows have only ids, numbers or empty cells.");
   const names = new Set(guesses.map((guess) => formatTableName(guess.survey)));
   // The same names could find other columns in a larger table.
-  const found = survey === surveys[0] ? formatTextColumns(survey, columns, choices) : undefined;
+  const columnText = survey === surveys[0] ? formatTextColumns(survey, columns, choices) : undefined;
   return {
     survey,
     columns,
-    textColumn: requested ? given : found,
+    textColumn: requested ? requestedColumn : columnText,
     hasEmbedding: surveys.some(hasEmbedding),
     otherTables: [...names].filter((name) => name !== "" && name !== formatTableName(survey)),
   };
@@ -140,13 +144,14 @@ function describeUnusedColumns(
   const numbers = findNumbers(survey)
     .filter(({ length }) => length > 1)
     .flatMap(({ vector }) => vector);
-  const covered = [...columns, id, ...(hasEmbedding ? numbers : [])];
+  const usedColumns = [...columns, id, ...(hasEmbedding ? numbers : [])];
   const names = rowColumns(survey)
-    .filter((column) => !covered.includes(column) && !column.cells.every(isMissing))
+    .filter((column) => !usedColumns.includes(column) && !column.cells.every(isMissing))
     .map(({ at, name }) => name || `column ${at + 1}`);
-  const aside = numbers.length > 0 && !hasEmbedding ? " Numbers such as prices are not taken for an embedding." : "";
+  const numbersNote =
+    numbers.length > 0 && !hasEmbedding ? " Numbers such as prices are not taken for an embedding." : "";
   return [
-    ...(names.length > 0 ? [`Not embedded, so not searchable: ${formatColumnNames(names)}.${aside}`] : []),
+    ...(names.length > 0 ? [`Not embedded, so not searchable: ${formatColumnNames(names)}.${numbersNote}`] : []),
     ...(numbers.length > 0 && hasEmbedding ? ["The file's own vectors are not used."] : []),
   ];
 }

@@ -15,21 +15,21 @@ const JSON_STARTS = [
   /^\[(?![^\],]*[\d.]\s+[-\d])[^\]]*(?:\]\s*(?:\n|$)|$)/,
 ];
 
-function looksLikeJson(beginning: string, ending: string): boolean {
-  return (/json/.test(ending) && /^[[{]/.test(beginning)) || JSON_STARTS.some((start) => start.test(beginning));
+function looksLikeJson(prefix: string, extension: string): boolean {
+  return (/json/.test(extension) && /^[[{]/.test(prefix)) || JSON_STARTS.some((start) => start.test(prefix));
 }
 
 const VECTOR_READER: ContentReader<ReadTable> = {
   kind: "vectors",
-  findSheets(text, ending, choices) {
-    const beginning = readBeginning(text);
-    const printed = choices.model === undefined ? printedArrayAsLines(text, beginning) : undefined;
-    if (printed !== undefined) return [readTextSheet(printed, choices)];
-    if (looksLikeJson(beginning, ending)) return readJsonSheets(text, choices, ending);
+  findSheets(text, extension, choices) {
+    const prefix = readBeginning(text);
+    const convertedArray = choices.model === undefined ? printedArrayAsLines(text, prefix) : undefined;
+    if (convertedArray !== undefined) return [readTextSheet(convertedArray, choices)];
+    if (looksLikeJson(prefix, extension)) return readJsonSheets(text, choices, extension);
     return readSqlDumpSheets(text) ?? [readTextSheet(text, choices)];
   },
   readSheets,
-  readMatrix: async (read) => read(),
+  readMatrix: async (readTable) => readTable(),
 };
 
 /** Reads the vectors of a file. A refusal or a doubt also says whether the file has texts to embed instead. */
@@ -38,10 +38,10 @@ export async function readVectors(
   bytes: Uint8Array,
   choices: VectorReadOptions = {},
 ): Promise<ReadResult> {
-  const read = await readFileContent(name, bytes, choices, VECTOR_READER);
-  if ((read.ok && read.doubt === undefined) || choices.model !== undefined) return read;
+  const result = await readFileContent(name, bytes, choices, VECTOR_READER);
+  if ((result.ok && result.doubt === undefined) || choices.model !== undefined) return result;
   const texts = await surveyTexts(name, bytes, choices);
-  if (!texts.ok) return read;
-  if (!read.ok) return { ok: false, problem: { ...read.problem, hasTexts: true } };
-  return read.doubt ? { ...read, doubt: { ...read.doubt, textColumn: texts.textColumn } } : read;
+  if (!texts.ok) return result;
+  if (!result.ok) return { ok: false, problem: { ...result.problem, hasTexts: true } };
+  return result.doubt ? { ...result, doubt: { ...result.doubt, textColumn: texts.textColumn } } : result;
 }

@@ -28,8 +28,8 @@ export interface RowSink {
   readonly id: number | undefined;
   /** The count of numbers in the first vector; 0 when texts are read. */
   readonly dimension: number;
-  /** Takes the cells of the next row, by column. `share` is the part of the file that has been read, from 0 to 1. */
-  take(cells: readonly unknown[], share: number, line?: number): void;
+  /** Takes the cells of the next row, by column. `progress` is the part of the file that has been read, from 0 to 1. */
+  take(cells: readonly unknown[], progress: number, line?: number): void;
   /** Counts empty lines from `line` on. They get no row numbers. */
   skipLines?(line: number, count: number): void;
 }

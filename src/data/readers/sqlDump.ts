@@ -23,7 +23,7 @@ const AROUND_NAME = /["`]|(?<!\w)\[([^\]]*)\]/g;
 /** Lengths in bytes within which the first row of a statement is searched. The second is for thousands of columns. */
 const HEAD_BYTES = [1 << 9, 1 << 16];
 
-const [QUOTE, OPEN, CLOSE, COMMA, POINT, SEMICOLON, LETTER_E] = [39, 40, 41, 44, 46, 59, 69];
+const [QUOTE, OPEN_PARENTHESIS, CLOSE, COMMA, POINT, SEMICOLON, LETTER_E] = [39, 40, 41, 44, 46, 59, 69];
 const [OPEN_LIST, CLOSE_LIST, STAR, SLASH] = [91, 93, 42, 47];
 
 /** A table of a dump. Its rows are only parsed when they are needed. */
@@ -36,12 +36,12 @@ interface DumpedTable {
 /** Takes a row of a statement, as the function that parses it. */
 type AddRow = (cellsOf: () => readonly unknown[]) => void;
 
-/** The position of the first byte from `at` on that is neither white space nor in a comment. */
-function skipComments(bytes: Uint8Array, at: number): number {
-  for (at = skipSpace(bytes, at); ; at = skipSpace(bytes, at + 1)) {
-    if (hasSignature(bytes, "--", at)) while (at < bytes.length && bytes[at] !== LINE_FEED) at += 1;
-    else if (!hasSignature(bytes, "/*", at)) return at;
-    else while (at < bytes.length && (bytes[at] !== SLASH || bytes[at - 1] !== STAR)) at += 1;
+/** The position of the first byte from `offset` on that is neither white space nor in a comment. */
+function skipComments(bytes: Uint8Array, offset: number): number {
+  for (offset = skipSpace(bytes, offset); ; offset = skipSpace(bytes, offset + 1)) {
+    if (hasSignature(bytes, "--", offset)) while (offset < bytes.length && bytes[offset] !== LINE_FEED) offset += 1;
+    else if (!hasSignature(bytes, "/*", offset)) return offset;
+    else while (offset < bytes.length && (bytes[offset] !== SLASH || bytes[offset - 1] !== STAR)) offset += 1;
   }
 }
 
@@ -50,38 +50,38 @@ function copiedCell(cell: string): unknown {
   return cell.includes("\\") ? tryDecodeUtf8(unescapeBytes(new TextEncoder().encode(cell))) : cell;
 }
 
-/** Adds the rows of COPY from byte `at` on. Returns the position of the line `\.`, which ends them. */
-function readCopy(bytes: Uint8Array, at: number, add: AddRow): number {
-  while (bytes[at] !== BACKSLASH || bytes[at + 1] !== POINT) {
-    const row = { start: at, end: bytes.indexOf(LINE_FEED, at) };
+/** Adds the rows of COPY from byte `offset` on. Returns the position of the line `\.`, which ends them. */
+function readCopy(bytes: Uint8Array, offset: number, add: AddRow): number {
+  while (bytes[offset] !== BACKSLASH || bytes[offset + 1] !== POINT) {
+    const row = { start: offset, end: bytes.indexOf(LINE_FEED, offset) };
     if (row.end < 0) rejectFile(`The file ends at byte ${bytes.length}, within the rows of COPY: it is truncated.`);
     const text = () => (tryDecodeUtf8(bytes, row) ?? rejectEncoding("A row", row)).replace(/\r$/, "");
-    if (row.end > at + 1) add(() => text().split("\t").map(copiedCell));
-    at = row.end + 1;
+    if (row.end > offset + 1) add(() => text().split("\t").map(copiedCell));
+    offset = row.end + 1;
   }
-  return at;
+  return offset;
 }
 
-/** The position of the quotation mark that closes the text at `at`. MySQL, and E'...', escape with backslashes. */
-function textEnd(bytes: Uint8Array, at: number, isMysql: boolean): number {
-  const escapes = isMysql || bytes[at - 1] === LETTER_E;
-  for (at += 1; at < bytes.length; at += 1) {
-    if (bytes[at] === QUOTE && bytes[at + 1] !== QUOTE) break;
-    if (bytes[at] === QUOTE || (escapes && bytes[at] === BACKSLASH)) at += 1;
+/** The position of the quotation mark that closes the text at `offset`. MySQL, and E'...', escape with backslashes. */
+function textEnd(bytes: Uint8Array, offset: number, isMysql: boolean): number {
+  const hasEscapes = isMysql || bytes[offset - 1] === LETTER_E;
+  for (offset += 1; offset < bytes.length; offset += 1) {
+    if (bytes[offset] === QUOTE && bytes[offset + 1] !== QUOTE) break;
+    if (bytes[offset] === QUOTE || (hasEscapes && bytes[offset] === BACKSLASH)) offset += 1;
   }
-  return at;
+  return offset;
 }
 
-/** The positions of the brackets around the row that opens at `at`, and of the commas between its values. */
-function findRowDelimiters(bytes: Uint8Array, at: number, isMysql: boolean): readonly number[] {
-  const marks = [at];
-  for (let depth = 0; at < bytes.length - 1; at += 1) {
-    const byte = bytes[at];
-    if (byte === QUOTE) at = textEnd(bytes, at, isMysql);
-    else if (byte === OPEN || byte === OPEN_LIST) depth += 1;
+/** The positions of the brackets around the row that opens at `offset`, and of the commas between its values. */
+function findRowDelimiters(bytes: Uint8Array, offset: number, isMysql: boolean): readonly number[] {
+  const marks = [offset];
+  for (let depth = 0; offset < bytes.length - 1; offset += 1) {
+    const byte = bytes[offset];
+    if (byte === QUOTE) offset = textEnd(bytes, offset, isMysql);
+    else if (byte === OPEN_PARENTHESIS || byte === OPEN_LIST) depth += 1;
     else if (byte === CLOSE || byte === CLOSE_LIST) depth -= 1;
-    if (depth === 0) return [...marks, at];
-    if (depth === 1 && byte === COMMA) marks.push(at);
+    if (depth === 0) return [...marks, offset];
+    if (depth === 1 && byte === COMMA) marks.push(offset);
   }
   return rejectFile(`The file ends at byte ${bytes.length}, within an INSERT: it is truncated.`);
 }
@@ -90,30 +90,30 @@ function findRowDelimiters(bytes: Uint8Array, at: number, isMysql: boolean): rea
 function insertedCell(bytes: Uint8Array, start: number, end: number, isMysql: boolean): unknown {
   const value = bytes.subarray(start, end);
   const quote = value.indexOf(QUOTE);
-  const before = decodeLatin1(value.subarray(0, quote < 0 ? undefined : quote)).trim();
-  if (quote < 0) return /^null$/i.test(before) ? null : before;
-  const inside = value.subarray(quote + 1, textEnd(value, quote, isMysql));
-  const plain = isMysql || before === "E" ? unescapeBytes(inside, isMysql) : inside;
-  const text = before === "_binary" ? undefined : tryDecodeUtf8(plain);
-  if (text === undefined) return isMysql ? plain : rejectEncoding("A text", { start, end });
+  const literalPrefix = decodeLatin1(value.subarray(0, quote < 0 ? undefined : quote)).trim();
+  if (quote < 0) return /^null$/i.test(literalPrefix) ? null : literalPrefix;
+  const quotedBytes = value.subarray(quote + 1, textEnd(value, quote, isMysql));
+  const unescaped = isMysql || literalPrefix === "E" ? unescapeBytes(quotedBytes, isMysql) : quotedBytes;
+  const text = literalPrefix === "_binary" ? undefined : tryDecodeUtf8(unescaped);
+  if (text === undefined) return isMysql ? unescaped : rejectEncoding("A text", { start, end });
   // Only a quotation mark without a backslash before it is written twice.
-  const isDoubled = inside[inside.indexOf(QUOTE) - 1] !== BACKSLASH || plain === inside;
-  return /^x$/i.test(before) ? `0x${text}` : isDoubled ? text.replaceAll("''", "'") : text;
+  const isDoubled = quotedBytes[quotedBytes.indexOf(QUOTE) - 1] !== BACKSLASH || unescaped === quotedBytes;
+  return /^x$/i.test(literalPrefix) ? `0x${text}` : isDoubled ? text.replaceAll("''", "'") : text;
 }
 
-/** Adds the rows of INSERT from byte `at` on. Returns the position behind the last one. */
-function readInsert(bytes: Uint8Array, at: number, add: AddRow, isMysql: boolean): number {
-  for (; ; at = skipComments(bytes, at + 1)) {
-    const marks = findRowDelimiters(bytes, at, isMysql);
+/** Adds the rows of INSERT from byte `offset` on. Returns the position behind the last one. */
+function readInsert(bytes: Uint8Array, offset: number, add: AddRow, isMysql: boolean): number {
+  for (; ; offset = skipComments(bytes, offset + 1)) {
+    const marks = findRowDelimiters(bytes, offset, isMysql);
     add(() => marks.slice(1).map((end, step) => insertedCell(bytes, (marks[step] ?? 0) + 1, end, isMysql)));
-    at = skipComments(bytes, (marks.at(-1) ?? at) + 1);
-    if (bytes[at] !== COMMA) return at;
+    offset = skipComments(bytes, (marks.at(-1) ?? offset) + 1);
+    if (bytes[offset] !== COMMA) return offset;
   }
 }
 
-function headAt(bytes: Uint8Array, at: number): RegExpExecArray | undefined {
-  for (const length of /[ic]/i.test(String.fromCharCode(bytes[at] ?? 0)) ? HEAD_BYTES : []) {
-    const text = decodeLatin1(bytes.subarray(at, at + length));
+function headAt(bytes: Uint8Array, offset: number): RegExpExecArray | undefined {
+  for (const length of /[ic]/i.test(String.fromCharCode(bytes[offset] ?? 0)) ? HEAD_BYTES : []) {
+    const text = decodeLatin1(bytes.subarray(offset, offset + length));
     const head = HEAD.exec(text);
     if (head !== null || !/^(?:INSERT|COPY)\s[^;]*$/i.test(text)) return head ?? undefined;
   }
@@ -124,14 +124,14 @@ function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Shee
   const sample = rows.slice(0, SAMPLE_ROWS + 1).map((cells) => cells());
   const width = header?.length ?? sample[0]?.length ?? 0;
   const feed: Sheet["feed"] = ({ table, take }) => {
-    for (const [at, cellsOf] of rows.entries()) {
+    for (const [index, cellsOf] of rows.entries()) {
       if (table.passesOver()) continue;
       const cells = cellsOf();
       if (cells.length !== width)
         rejectFile(
-          `${formatRowLocation(at + 1)} of ${name} has ${formatCountedNoun(cells.length, "column")}, not ${width}.`,
+          `${formatRowLocation(index + 1)} of ${name} has ${formatCountedNoun(cells.length, "column")}, not ${width}.`,
         );
-      take(cells, at / rows.length);
+      take(cells, index / rows.length);
     }
     return [];
   };
@@ -141,29 +141,31 @@ function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Shee
 /** Returns one sheet per table, or undefined if the file is not an SQL dump. */
 export function readSqlDumpSheets(bytes: Uint8Array): readonly Sheet[] | undefined {
   const start = textStart(bytes);
-  const beginning = decodeLatin1(bytes.subarray(start, start + (1 << 12)));
-  if (!DUMP_START.test(beginning)) return undefined;
+  const prefix = decodeLatin1(bytes.subarray(start, start + (1 << 12)));
+  if (!DUMP_START.test(prefix)) return undefined;
   const tables = new Map<string, DumpedTable>();
-  for (let at = skipComments(bytes, start); at < bytes.length; at = skipComments(bytes, at)) {
-    const head = headAt(bytes, at);
+  for (let offset = skipComments(bytes, start); offset < bytes.length; offset = skipComments(bytes, offset)) {
+    const head = headAt(bytes, offset);
     if (head === undefined) {
-      while (at < bytes.length && bytes[at] !== LINE_FEED && bytes[at] !== SEMICOLON) at += 1;
-      at += 1;
+      while (offset < bytes.length && bytes[offset] !== LINE_FEED && bytes[offset] !== SEMICOLON) offset += 1;
+      offset += 1;
       continue;
     }
     const [{ length }, name = "", , isCopy] = head;
-    const names = TABLE.exec(tryDecodeUtf8(bytes, { start: at, end: at + length }) ?? "")?.[2];
-    const own = names?.split(",").map((each) => each.trim().replaceAll(AROUND_NAME, "$1"));
-    const { header, rows } = tables.get(name) ?? { header: own, rows: [] };
+    const names = TABLE.exec(tryDecodeUtf8(bytes, { start: offset, end: offset + length }) ?? "")?.[2];
+    const columnNames = names?.split(",").map((columnName) => columnName.trim().replaceAll(AROUND_NAME, "$1"));
+    const { header, rows } = tables.get(name) ?? { header: columnNames, rows: [] };
     tables.set(name, { header, rows });
     // A later statement may name other columns, or the same in another order.
-    const isSame = own === undefined || `${own}`.toLowerCase() === `${header}`.toLowerCase();
-    const places = isSame ? undefined : header?.map((each) => own.indexOf(each));
-    const inPlace = (cells: readonly unknown[]) => places?.map((place) => cells[place]) ?? cells;
+    const isSame = columnNames === undefined || `${columnNames}`.toLowerCase() === `${header}`.toLowerCase();
+    const columnIndexes = isSame ? undefined : header?.map((columnName) => columnNames.indexOf(columnName));
+    const inPlace = (cells: readonly unknown[]) => columnIndexes?.map((columnIndex) => cells[columnIndex]) ?? cells;
     const add: AddRow = (cellsOf) => rows.push(() => inPlace(cellsOf()));
-    at = isCopy ? readCopy(bytes, at + length, add) : readInsert(bytes, at + length, add, name.startsWith("`"));
+    offset = isCopy
+      ? readCopy(bytes, offset + length, add)
+      : readInsert(bytes, offset + length, add, name.startsWith("`"));
   }
   if (tables.size > 0) return [...tables].map(sheetOf);
-  if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)|FROM\W+stdin;/im.test(beginning)) return undefined;
+  if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)|FROM\W+stdin;/im.test(prefix)) return undefined;
   rejectFile("The file is SQL without COPY or INSERT rows. Dump the table with its data.");
 }

@@ -52,8 +52,8 @@ const MAX_SAFE_MAGNITUDE = 1e140;
 /** The largest absolute value of a row; not finite if one of its numbers is not. */
 function largestOf(values: ArrayLike<number>): number {
   let largest = 0;
-  for (let at = 0; at < values.length; at += 1) {
-    const size = Math.abs(values[at] ?? Number.NaN);
+  for (let index = 0; index < values.length; index += 1) {
+    const size = Math.abs(values[index] ?? Number.NaN);
     if (!Number.isFinite(size)) return size;
     if (size > largest) largest = size;
   }
@@ -64,22 +64,22 @@ function largestOf(values: ArrayLike<number>): number {
 function scale(values: ArrayLike<number>, largest: number, target: Float32Array, start: number): number {
   const unit = largest > MAX_SAFE_MAGNITUDE || largest < 1 / MAX_SAFE_MAGNITUDE ? largest : 1;
   let squares = 0;
-  for (let at = 0; at < values.length; at += 1) {
-    const value = (values[at] ?? 0) / unit;
+  for (let index = 0; index < values.length; index += 1) {
+    const value = (values[index] ?? 0) / unit;
     squares += value * value;
   }
   const length = Math.sqrt(squares);
-  for (let at = 0; at < values.length; at += 1) target[start + at] = (values[at] ?? 0) / unit / length;
+  for (let index = 0; index < values.length; index += 1) target[start + index] = (values[index] ?? 0) / unit / length;
   return unit * length;
 }
 
 export class TableBuilder {
   readonly #choices: VectorReadOptions;
   readonly #expected: number;
-  readonly #accepted: AcceptedRow[] = [];
+  readonly #acceptedRows: AcceptedRow[] = [];
   readonly #seenIds = new Set<string>();
   /** For each reason, the location of the first skipped row and the total skipped. */
-  readonly #skipped = new Map<string, { readonly first: string; readonly count: number }>();
+  readonly #skippedByReason = new Map<string, { readonly first: string; readonly count: number }>();
   /** The error for the first NaN or infinity. Unset if the user chose to skip such rows. */
   #nonFiniteError: string | undefined;
   #vectors = new Float32Array(0);
@@ -97,30 +97,30 @@ export class TableBuilder {
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
   passesOver(): boolean {
     const isWanted = isInSample(this.rows, this.#choices.sample);
-    if (isWanted && this.#accepted.length < rowsThatFit(this.#dimension)) return false;
+    if (isWanted && this.#acceptedRows.length < rowsThatFit(this.#dimension)) return false;
     this.#exceedsLimit ||= isWanted;
     this.rows += 1;
     return true;
   }
 
   /** Counts a row without a vector. A file of queries with such a row is refused, since each query needs a vector. */
-  leaveOut(place: string): void {
-    if (this.#choices.queries === true) rejectFile(`${place} has no vector.`);
-    this.#count(NO_VECTOR, place);
+  leaveOut(location: string): void {
+    if (this.#choices.queries === true) rejectFile(`${location} has no vector.`);
+    this.#count(NO_VECTOR, location);
     this.rows += 1;
   }
 
-  /** Adds a row. `share` is the part of the file that has been read, from 0 to 1. */
-  add({ place, values, id, text = "" }: Row, share = 0): void {
+  /** Adds a row. `progress` is the part of the file that has been read, from 0 to 1. */
+  add({ place, values, id, text = "" }: Row, progress = 0): void {
     if (this.passesOver()) return;
     const { queries = false, leavesOutNonFinite = false, onProgress } = this.#choices;
-    if (this.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(share);
+    if (this.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
     if (values.length !== this.#dimension) this.#setDimension(values.length, place);
     if (id === "") rejectFile(`${place} has an empty id.`);
     const largest = largestOf(values);
     if (!Number.isFinite(largest)) {
-      const at = Array.from(values).findIndex((value) => !Number.isFinite(value));
-      const problem = `${place}: number ${at + 1} is ${Number.isNaN(values[at]) ? "not a number (NaN)" : "infinite"}.`;
+      const index = Array.from(values).findIndex((value) => !Number.isFinite(value));
+      const problem = `${place}: number ${index + 1} is ${Number.isNaN(values[index]) ? "not a number (NaN)" : "infinite"}.`;
       if (queries) rejectFile(problem);
       if (!leavesOutNonFinite) this.#nonFiniteError ??= problem;
       this.#count(NON_FINITE, place);
@@ -128,13 +128,13 @@ export class TableBuilder {
       if (queries) rejectFile(`${place} has only zeros, so it has no direction to compare.`);
       this.#count(ZEROS, place);
     } else {
-      const own = id ?? String(this.rows);
-      const isRepeat = this.#seenIds.has(own);
+      const rowId = id ?? String(this.rows);
+      const isRepeat = this.#seenIds.has(rowId);
       if (isRepeat) this.#count(REPEAT, place);
       if (id !== undefined) this.#seenIds.add(id);
       const start = this.#reserveRow();
       const norm = scale(values, largest, this.#vectors, start);
-      this.#accepted.push({ number: this.rows, id: own, text, isRepeat, norm });
+      this.#acceptedRows.push({ number: this.rows, id: rowId, text, isRepeat, norm });
     }
     this.rows += 1;
   }
@@ -142,12 +142,14 @@ export class TableBuilder {
   finish(source?: IdSource): { table: VectorTable; notes: readonly string[]; isNumbered: boolean } {
     this.#checkEnd();
     const dimension = this.#dimension;
-    const isNumbered = (this.#skipped.get(REPEAT)?.count ?? 0) > this.#accepted.length * (source?.mostRepeats ?? 1);
-    if (isNumbered) this.#skipped.delete(REPEAT);
+    const isNumbered =
+      (this.#skippedByReason.get(REPEAT)?.count ?? 0) > this.#acceptedRows.length * (source?.mostRepeats ?? 1);
+    if (isNumbered) this.#skippedByReason.delete(REPEAT);
     const rows: AcceptedRow[] = [];
-    for (const [at, row] of this.#accepted.entries()) {
+    for (const [index, row] of this.#acceptedRows.entries()) {
       if (row.isRepeat && !isNumbered) continue;
-      if (rows.length < at) this.#vectors.copyWithin(rows.length * dimension, at * dimension, (at + 1) * dimension);
+      if (rows.length < index)
+        this.#vectors.copyWithin(rows.length * dimension, index * dimension, (index + 1) * dimension);
       rows.push(row);
     }
     const size = rows.length * dimension;
@@ -167,45 +169,48 @@ export class TableBuilder {
 
   *#notes(): Generator<string> {
     const { sample } = this.#choices;
-    if (sample) yield describeSample(sample, this.#accepted.length, this.rows);
+    if (sample) yield describeSample(sample, this.#acceptedRows.length, this.rows);
     for (const reason of SKIP_REASONS) {
-      const { first = "", count = 0 } = this.#skipped.get(reason) ?? {};
+      const { first = "", count = 0 } = this.#skippedByReason.get(reason) ?? {};
       if (count > 0) yield describeSkippedRows(reason, count, first);
     }
   }
 
   #checkEnd(): void {
-    const others = (this.#skipped.get(NON_FINITE)?.count ?? 1) - 1;
-    const more = others === 0 ? "" : ` So ${others === 1 ? "is one other row" : `are ${others} other rows`}.`;
-    if (this.#nonFiniteError !== undefined) rejectFile(`${this.#nonFiniteError}${more}`, { canLeaveOut: true });
+    const otherRowCount = (this.#skippedByReason.get(NON_FINITE)?.count ?? 1) - 1;
+    const otherRowsText =
+      otherRowCount === 0 ? "" : ` So ${otherRowCount === 1 ? "is one other row" : `are ${otherRowCount} other rows`}.`;
+    if (this.#nonFiniteError !== undefined)
+      rejectFile(`${this.#nonFiniteError}${otherRowsText}`, { canLeaveOut: true });
     if (this.#exceedsLimit) rejectTooManyRows(this.rows, this.#dimension);
-    const [reason] = this.#skipped.keys();
-    if (this.#accepted.length === 0) rejectFile(reason ? `The file has only rows ${reason}.` : "The file has no rows.");
+    const [reason] = this.#skippedByReason.keys();
+    if (this.#acceptedRows.length === 0)
+      rejectFile(reason ? `The file has only rows ${reason}.` : "The file has no rows.");
   }
 
-  #count(reason: string, place: string): void {
-    const { first = place, count = 0 } = this.#skipped.get(reason) ?? {};
-    this.#skipped.set(reason, { first, count: count + 1 });
+  #count(reason: string, location: string): void {
+    const { first = location, count = 0 } = this.#skippedByReason.get(reason) ?? {};
+    this.#skippedByReason.set(reason, { first, count: count + 1 });
   }
 
   /** Sets the dimension from the first vector, and rejects a later vector of another length. */
-  #setDimension(length: number, place: string): void {
-    const has = `${place} has ${formatCountedNoun(length, "number")}`;
-    if (this.#dimension > 0) rejectFile(`${has}; the rows before it have ${this.#dimension}.`);
-    checkSize(1, length, this.#choices, place);
+  #setDimension(length: number, location: string): void {
+    const lengthText = `${location} has ${formatCountedNoun(length, "number")}`;
+    if (this.#dimension > 0) rejectFile(`${lengthText}; the rows before it have ${this.#dimension}.`);
+    checkSize(1, length, this.#choices, location);
     const { dimension = length } = this.#choices;
-    if (length !== dimension) rejectFile(`${has}; the data has ${dimension} in every row.`);
+    if (length !== dimension) rejectFile(`${lengthText}; the data has ${dimension} in every row.`);
     this.#dimension = length;
   }
 
   /** Returns the position of the next vector, after enlarging the block if it is full. */
   #reserveRow(): number {
-    const start = this.#accepted.length * this.#dimension;
+    const start = this.#acceptedRows.length * this.#dimension;
     if (start < this.#vectors.length) return start;
-    const rows = Math.min(rowsThatFit(this.#dimension), Math.max(1, this.#expected, 2 * this.#accepted.length));
-    const larger = new Float32Array(rows * this.#dimension);
-    larger.set(this.#vectors);
-    this.#vectors = larger;
+    const rows = Math.min(rowsThatFit(this.#dimension), Math.max(1, this.#expected, 2 * this.#acceptedRows.length));
+    const grownVectors = new Float32Array(rows * this.#dimension);
+    grownVectors.set(this.#vectors);
+    this.#vectors = grownVectors;
     return start;
   }
 }

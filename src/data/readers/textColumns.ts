@@ -35,7 +35,7 @@ export function joinTextCells(cells: readonly unknown[], columns: readonly Sheet
 /** Finds the columns of a `textColumn`: names or numbers, joined by "+". The longest name that matches wins. */
 export function findTextColumns(
   survey: SheetSurvey,
-  given: string,
+  requestedNames: string,
   choices: VectorReadOptions,
 ): readonly SheetColumn[] | undefined {
   const find = (name: string): SheetColumn | undefined =>
@@ -44,12 +44,12 @@ export function findTextColumns(
       : (columnNamed(survey, name, choices) ??
         columnNamed(survey, name.trim(), choices) ??
         survey.columns[Number(name) - 1]);
-  const parts = given.split("+");
+  const parts = requestedNames.split("+");
   for (let count = parts.length; count > 0; count -= 1) {
-    const first = find(parts.slice(0, count).join("+"));
-    if (first === undefined) continue;
-    const rest = count === parts.length ? [] : findTextColumns(survey, parts.slice(count).join("+"), choices);
-    return rest && [first, ...rest];
+    const firstColumn = find(parts.slice(0, count).join("+"));
+    if (firstColumn === undefined) continue;
+    const laterColumns = count === parts.length ? [] : findTextColumns(survey, parts.slice(count).join("+"), choices);
+    return laterColumns && [firstColumn, ...laterColumns];
   }
   return undefined;
 }
@@ -69,17 +69,19 @@ export function formatTextColumns(
   const spellings = [columns.map(({ at, name }) => name || at + 1), columns.map(({ at }) => at + 1)];
   return spellings
     .map((parts) => parts.join("+"))
-    .find((given) => {
-      const found = findTextColumns(survey, given, choices);
-      return found?.length === columns.length && found.every((column, at) => column === columns[at]);
+    .find((requestedNames) => {
+      const foundColumns = findTextColumns(survey, requestedNames, choices);
+      return (
+        foundColumns?.length === columns.length && foundColumns.every((column, index) => column === columns[index])
+      );
     });
 }
 
 /** The number of characters in a column's different texts, without dates, hashes and addresses. */
 export function measureText({ cells, name }: SheetColumn): number {
   // Lists with other names are tags, or the rows of another table.
-  const read = Number.isFinite(rankColumnName(name, BODY_NAMES)) ? readCellText : cellLabel;
-  const texts = [...new Set(cells.map((cell) => read(cell)?.trim() ?? ""))];
+  const readCell = Number.isFinite(rankColumnName(name, BODY_NAMES)) ? readCellText : cellLabel;
+  const texts = [...new Set(cells.map((cell) => readCell(cell)?.trim() ?? ""))];
   const isText = (text: string): boolean => !NO_TEXT.test(text) && !/^(?:\w+:\/\/|[\w.]+@)\S+$/.test(text);
   return texts.filter(isText).reduce((sum, text) => sum + text.length, 0);
 }
@@ -90,7 +92,7 @@ export function rankColumnName(name: string | undefined, names: readonly string[
   const words = splitColumnName(
     name?.replace(/(?<=question|title|answer)[\s_]?text$|[\s_.]en$|\([^()]*\)$|(?<=^about)[\s_].*/i, ""),
   );
-  const rank = names.findIndex((each) => [each, `${each}s`].includes(words.at(-1) ?? ""));
+  const rank = names.findIndex((candidate) => [candidate, `${candidate}s`].includes(words.at(-1) ?? ""));
   const isAboutOther = words.some((word) => OTHER_SUBJECT.test(word)) && !UTTERANCE.test(words.at(-1) ?? "");
   if (rank < 0 || isAboutOther) return Number.POSITIVE_INFINITY;
   return words.length === 1 ? rank : rank + names.length / 4;
@@ -112,18 +114,19 @@ export function guessTextIdColumn(survey: SheetSurvey): SheetColumn | undefined 
     (isIdName(name) || at === survey.sheet.keys?.column) &&
     !/^words?$/i.test(name) &&
     shareOfCells(cells, (text) => countWords(text) > (/\d/.test(text) ? 2 : 1)) < 0.5;
-  const [first, second] = survey.columns;
-  if (first === undefined || second === undefined) return undefined;
+  const [firstColumn, secondColumn] = survey.columns;
+  if (firstColumn === undefined || secondColumn === undefined) return undefined;
   const columns = survey.columns.map(
     (column): SheetColumn => (mayBeId(column) ? column : { ...column, kind: "other" }),
   );
   const { id } = guessIdColumn({ ...survey, columns });
   if (id !== undefined && mayBeId(id)) return id;
-  const areCodes = isNumeric(first.kind)
-    ? first.kind === "integer" && (!first.name || profileColumn(first.cells).counting)
-    : holdsHashes(first) || shareOfCells(first.cells, (text) => /^[a-z][a-z_-]*\d[\w.-]*$/i.test(text)) === 1;
-  const isContent = isQuantityName(first.name) || /name|title|question|text/i.test(first.name ?? "");
-  return areCodes && !isContent && isDistinct(first) ? first : undefined;
+  const areCodes = isNumeric(firstColumn.kind)
+    ? firstColumn.kind === "integer" && (!firstColumn.name || profileColumn(firstColumn.cells).counting)
+    : holdsHashes(firstColumn) ||
+      shareOfCells(firstColumn.cells, (text) => /^[a-z][a-z_-]*\d[\w.-]*$/i.test(text)) === 1;
+  const isContent = isQuantityName(firstColumn.name) || /name|title|question|text/i.test(firstColumn.name ?? "");
+  return areCodes && !isContent && isDistinct(firstColumn) ? firstColumn : undefined;
 }
 
 function findNamedColumn(
@@ -157,27 +160,27 @@ function findBody(heading: SheetColumn, columns: readonly SheetColumn[]): SheetC
 /** A heading and a body if both are found, or else the most descriptive column. Empty if there are no texts. */
 export function guessTextColumns(survey: SheetSurvey): readonly SheetColumn[] {
   const id = guessTextIdColumn(survey);
-  const free = listTextColumns(survey).filter((column) => column !== id);
-  const body = findNamedColumn(survey, free, BODY_NAMES);
+  const freeColumns = listTextColumns(survey).filter((column) => column !== id);
+  const body = findNamedColumn(survey, freeColumns, BODY_NAMES);
   const heading =
-    findNamedColumn(survey, free, HEADING_NAMES) ??
-    free.find((column) => column !== body && holdsQuestions(column)) ??
-    (survey.sheet.header ? undefined : free.find(isDistinct));
+    findNamedColumn(survey, freeColumns, HEADING_NAMES) ??
+    freeColumns.find((column) => column !== body && holdsQuestions(column)) ??
+    (survey.sheet.header ? undefined : freeColumns.find(isDistinct));
   if (heading && body) return [heading, body];
   // JSON may hold settings instead of items: a single object, or records with neither usual names nor phrases.
   const { form, sample, fields } = survey.sheet;
-  const hasPhrases = free.some(({ cells }) => shareOfCells(cells, (text) => /\s|\P{ASCII}/u.test(text)) > 0);
+  const hasPhrases = freeColumns.some(({ cells }) => shareOfCells(cells, (text) => /\s|\P{ASCII}/u.test(text)) > 0);
   const hasItems =
     form !== "record" && (hasPhrases || (heading !== undefined && sample.length > 1) || isPlainList(survey));
   const isQuestion = /^(?:question|query)$/i.test(heading?.name ?? "");
   if (fields && !body && !hasItems && !isQuestion) return [];
-  const unnamedBody = heading && findBody(heading, free);
+  const unnamedBody = heading && findBody(heading, freeColumns);
   if (heading && unnamedBody) return [heading, unnamedBody];
-  const scored = free.map((column) => ({
+  const scoredColumns = freeColumns.map((column) => ({
     column,
     score: measureText(column) * (column.name && column === (heading ?? body) ? NAME_WEIGHT : 1),
   }));
-  return scored
+  return scoredColumns
     .toSorted((a, b) => b.score - a.score)
     .slice(0, 1)
     .map(({ column }) => column);

@@ -37,19 +37,19 @@ interface TextRow {
 }
 
 function findIdProblem(rows: readonly TextRow[], column: SheetColumn): string | undefined {
-  const seen = new Set<string>();
+  const seenIds = new Set<string>();
   for (const { id, place } of rows) {
-    if (id === "" || seen.has(id))
+    if (id === "" || seenIds.has(id))
       return `${describeColumn(column)} ${id === "" ? "is empty" : `repeats ${quoteCell(id)}`} in ${place.toLowerCase()}`;
-    seen.add(id);
+    seenIds.add(id);
   }
   return undefined;
 }
 
-function rejectTooMuchText(place: string, rowsThatFit: number): never {
+function rejectTooMuchText(location: string, rowsThatFit: number): never {
   const limit = MAX_TOTAL_CHARACTERS.toLocaleString("en-US");
   rejectFile(
-    `At most ${limit} characters of text can be loaded, and the file exceeds that in ${place.toLowerCase()}.`,
+    `At most ${limit} characters of text can be loaded, and the file exceeds that in ${location.toLowerCase()}.`,
     rowsThatFit > 0 ? { samples: [{ first: rowsThatFit }] } : {},
   );
 }
@@ -64,11 +64,11 @@ export async function readTextRows(
   const { sample, idColumn, onProgress, queries } = choices;
   const unreadable: string[] = [];
   const rows: TextRow[] = [];
-  let [skipped, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
-  const skip = (place: string, count: number): void => {
+  let [skippedCount, firstSkipped, characters, exceedsLimit] = [0, "", 0, false];
+  const skip = (location: string, count: number): void => {
     if (!isInSample(table.rows, sample)) return;
-    firstSkipped ||= place;
-    skipped += count;
+    firstSkipped ||= location;
+    skippedCount += count;
   };
   const table: RowSink["table"] = {
     rows: 0,
@@ -77,10 +77,10 @@ export async function readTextRows(
       table.rows += 1;
       return true;
     },
-    leaveOut(place) {
+    leaveOut(location) {
       // Skipping a query would shift the answers to all later ones.
-      if (queries) rejectFile(`${place} has no letters or digits to search for. Correct or remove it.`);
-      skip(place, 1);
+      if (queries) rejectFile(`${location} has no letters or digits to search for. Correct or remove it.`);
+      skip(location, 1);
       table.rows += 1;
     },
   };
@@ -91,15 +91,15 @@ export async function readTextRows(
     wanted: columns.concat(id ?? []).map(({ at }) => at),
     dimension: 0,
     skipLines: (line, count) => skip(`Line ${line}`, count),
-    take(cells, share, line) {
+    take(cells, progress, line) {
       if (table.passesOver()) return;
-      if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(share);
-      const [place, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
-      for (const { at } of columns) if (readCellText(cells[at]) === undefined) unreadable.push(place.toLowerCase());
-      if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : place);
+      if (table.rows % PROGRESS_INTERVAL_ROWS === 0) onProgress?.(progress);
+      const [location, text] = [formatRowLocation(table.rows + 1, line), joinTextCells(cells, columns)];
+      for (const { at } of columns) if (readCellText(cells[at]) === undefined) unreadable.push(location.toLowerCase());
+      if (!hasWords(text)) return table.leaveOut(queries && line ? `Line ${line}` : location);
       characters += text.length;
-      if (characters > MAX_TOTAL_CHARACTERS) rejectTooMuchText(place, rows.length);
-      rows.push({ number: table.rows, place, text, id: (id && cellLabel(cells[id.at])?.trim()) ?? "" });
+      if (characters > MAX_TOTAL_CHARACTERS) rejectTooMuchText(location, rows.length);
+      rows.push({ number: table.rows, place: location, text, id: (id && cellLabel(cells[id.at])?.trim()) ?? "" });
       exceedsLimit = rows.length > MAX_ROWS;
       table.rows += 1;
     },
@@ -111,7 +111,7 @@ export async function readTextRows(
   const isNumbered = id === undefined || idProblem !== undefined;
   const notes = [
     sample && describeSample(sample, rows.length, table.rows),
-    skipped > 0 && describeSkippedRows("without text", skipped, firstSkipped),
+    skippedCount > 0 && describeSkippedRows("without text", skippedCount, firstSkipped),
     unreadable.length > 0 &&
       `${formatCountedNoun(unreadable.length, "cell")} could not be read as text, first in ${unreadable[0]}. Use a string or a list of strings.`,
     idProblem && `${idProblem}, so it is not used for ids. Rows are numbered from 0.`,

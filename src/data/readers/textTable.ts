@@ -48,10 +48,12 @@ function checkRows(sample: readonly Cells[]): void {
 }
 
 /** Refuses a file with another number of rows than its first line says, except the beginning of a large file. */
-function checkCounts({ rows: wanted }: DeclaredShape, rows: number, bytes: Uint8Array): void {
-  if (rows === wanted || (wanted > MAX_ROWS && rows < wanted && rows > 0 && bytes.at(-1) === LINE_FEED)) return;
-  const what = rows < wanted ? "the file is truncated" : "the count does not match the data";
-  rejectFile(`The first line declares ${formatCountedNoun(wanted, "row")}, and the file ends after ${rows}: ${what}.`);
+function checkCounts({ rows: expected }: DeclaredShape, rows: number, bytes: Uint8Array): void {
+  if (rows === expected || (expected > MAX_ROWS && rows < expected && rows > 0 && bytes.at(-1) === LINE_FEED)) return;
+  const problem = rows < expected ? "the file is truncated" : "the count does not match the data";
+  rejectFile(
+    `The first line declares ${formatCountedNoun(expected, "row")}, and the file ends after ${rows}: ${problem}.`,
+  );
 }
 
 /** The text with each list on one line. NumPy wraps long lists. */
@@ -69,12 +71,12 @@ function unwrapLists(bytes: Uint8Array): Uint8Array {
  * width.
  */
 function rejoinLeadingWord(cells: Cells, width: number, isIndented: boolean): Cells | undefined {
-  const words = cells.length - width + 1;
-  if (words === 1) return cells;
-  if (words === 0 && width > 1 && isIndented) return [" ", ...cells];
+  const wordCount = cells.length - width + 1;
+  if (wordCount === 1) return cells;
+  if (wordCount === 0 && width > 1 && isIndented) return [" ", ...cells];
   // A number before the vector belongs to the word only if letters follow it.
-  const hasBlanks = words > 1 && width > 1 && parseCellNumber(cells[words - 1] ?? "") === undefined;
-  return hasBlanks ? [cells.slice(0, words).join(" "), ...cells.slice(words)] : undefined;
+  const hasBlanks = wordCount > 1 && width > 1 && parseCellNumber(cells[wordCount - 1] ?? "") === undefined;
+  return hasBlanks ? [cells.slice(0, wordCount).join(" "), ...cells.slice(wordCount)] : undefined;
 }
 
 /** In a table with decimal commas, a point separates thousands, so "1.234" is not a number. */
@@ -92,84 +94,88 @@ function kindForSplitting(cell: string): CellKind {
 
 export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): Sheet {
   const bytes = unwrapLists(file);
-  const { from, ...opening } = readPreamble(bytes);
+  const { from, ...preamble } = readPreamble(bytes);
   // The chosen separator applies to the data file. A query file may use another.
-  const said = (choices.queries === true ? undefined : choices.separator) ?? opening.separator;
+  const declaredSeparator = (choices.queries === true ? undefined : choices.separator) ?? preamble.separator;
   const isLegacy = (choices.model ?? 6) < 6;
   const style = detectCsvDialect(
     bytes,
     from,
-    said,
+    declaredSeparator,
     isLegacy ? legacyCellKind : kindForSplitting,
     choices.model === undefined,
   );
   const split = createCellSplitter(isLegacy ? { ...style, padded: false } : style);
-  const [blanks, nothing] = [style.separator === " ", [...WHITESPACE_BYTES, style.separator.charCodeAt(0)]];
-  let emptied = 0;
+  const [isSpaced, blankBytes] = [style.separator === " ", [...WHITESPACE_BYTES, style.separator.charCodeAt(0)]];
+  let emptyRowCount = 0;
   /** The first records, without drawn lines and rows that a spreadsheet has emptied. */
-  function* records(most = Number.POSITIVE_INFINITY): Generator<TextLine> {
-    emptied = 0;
+  function* records(maxRecords = Number.POSITIVE_INFINITY): Generator<TextLine> {
+    emptyRowCount = 0;
     for (const record of scanRecords(bytes, style, from)) {
-      if (containsOnlyBytes(bytes, record, nothing)) emptied += 1;
+      if (containsOnlyBytes(bytes, record, blankBytes)) emptyRowCount += 1;
       else if (!isConsoleDecoration(bytes, record)) {
         yield record;
-        most -= 1;
-        if (most === 0) return;
+        maxRecords -= 1;
+        if (maxRecords === 0) return;
       }
     }
   }
-  const cellsOf = (record: TextLine, before: number) =>
-    split(tryDecodeUtf8(bytes, record) ?? rejectEncoding(formatRowLocation(before + 1, record.line), record));
+  const cellsOf = (record: TextLine, precedingRows: number) =>
+    split(tryDecodeUtf8(bytes, record) ?? rejectEncoding(formatRowLocation(precedingRows + 1, record.line), record));
 
   const firstRecords = [...records(SAMPLE_ROWS + 1)];
-  const written = firstRecords.map(cellsOf);
-  checkRows(written);
-  const commas = haveDecimalCommas(written);
-  const first = commas ? written.map((cells) => cells.map(withDecimalPoint)) : written;
-  const layout = detectTableLayout(first, blanks, opening.comments.slice(-1).map(split)[0], isLegacy);
+  const rawRows = firstRecords.map(cellsOf);
+  checkRows(rawRows);
+  const hasDecimalCommas = haveDecimalCommas(rawRows);
+  const firstRows = hasDecimalCommas ? rawRows.map((cells) => cells.map(withDecimalPoint)) : rawRows;
+  const layout = detectTableLayout(firstRows, isSpaced, preamble.comments.slice(-1).map(split)[0], isLegacy);
   const { counts, skip } = layout;
   if (counts?.dimension === 0) rejectFile("The first line says that rows have no numbers.");
-  const rows = first.slice(skip);
+  const rows = firstRows.slice(skip);
   if (rows.length === 0 && counts !== undefined) checkCounts(counts, 0, bytes);
   // Fail early: classifying this many columns would take longer than reading a whole file.
   const numbers = rows[0]?.filter((cell) => parseCellNumber(cell) !== undefined).length ?? 0;
   if (numbers > 4 * MAX_DIMENSION && choices.vectorColumns === undefined) checkSize(1, numbers, choices);
   // A printed DataFrame of pandas has the number of each row in a column without a name.
-  const isNumbered = rows.every((cells, at) => cells[0] === String(at) && cells.length > layout.width);
-  const index = isNumbered && blanks && layout.header && (choices.model ?? 5) >= 5 ? [""] : [];
+  const isNumbered = rows.every((cells, row) => cells[0] === String(row) && cells.length > layout.width);
+  const index = isNumbered && isSpaced && layout.header && (choices.model ?? 5) >= 5 ? [""] : [];
   const [header, width] = [layout.header && [...index, ...layout.header], index.length + layout.width];
-  const fitted = (cells: Cells, start = 0) => {
-    if (cells.length === width || !blanks) return cells.length === width ? cells : undefined;
+  const fitToWidth = (cells: Cells, start = 0) => {
+    if (cells.length === width || !isSpaced) return cells.length === width ? cells : undefined;
     // If the first line also begins with blanks, they only align the columns.
     const isIndented = isSpace(bytes[start]) && isSpace(bytes[start + 1]) && !isSpace(bytes[from.start]);
-    const rest = rejoinLeadingWord(cells.slice(index.length), layout.width, isIndented);
-    return rest && [...cells.slice(0, index.length), ...rest];
+    const valueCells = rejoinLeadingWord(cells.slice(index.length), layout.width, isIndented);
+    return valueCells && [...cells.slice(0, index.length), ...valueCells];
   };
-  const whole = rows.map((cells, at) => fitted(cells, firstRecords[skip + at]?.start)).filter((cells) => !!cells);
+  const fittedRows = rows
+    .map((cells, row) => fitToWidth(cells, firstRecords[skip + row]?.start))
+    .filter((cells) => !!cells);
   const firstCellOf = (record: TextLine) => split(firstCellText(bytes, record, style))[0];
   const firstCells = Array.from(records(skip + MAX_ROWS), firstCellOf).slice(skip);
-  const { texts, integers } = profileColumn(blanks ? firstCells : []);
+  const { texts, integers } = profileColumn(isSpaced ? firstCells : []);
   // In a file of word vectors each row begins with a word, which is the id even if some words are repeated.
   const hasWords = counts === undefined ? header === undefined && texts > integers : width > counts.dimension;
 
-  const refuseWidth = (place: string, found: number, words: number): never => {
-    if (blanks)
-      rejectFile(`${place} has ${formatCountedNoun(Math.max(0, found - words), "number")}, not ${width - words}.`);
-    rejectFile(`${place} has ${formatCountedNoun(found, "column")}; the other rows have ${width}.`);
+  const refuseWidth = (location: string, cellCount: number, wordCount: number): never => {
+    if (isSpaced)
+      rejectFile(
+        `${location} has ${formatCountedNoun(Math.max(0, cellCount - wordCount), "number")}, not ${width - wordCount}.`,
+      );
+    rejectFile(`${location} has ${formatCountedNoun(cellCount, "column")}; the other rows have ${width}.`);
   };
   const feed = ({ table, id, take }: RowSink) => {
-    let [above, comments] = [skip, opening.comments.length - Number(layout.isCommented)];
+    let [rowsToSkip, comments] = [skip, preamble.comments.length - Number(layout.isCommented)];
     for (const record of records()) {
-      above -= 1;
+      rowsToSkip -= 1;
       // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
       const isMarked = bytes[record.start] === NUMBER_SIGN;
-      if (above >= 0 || (!isMarked && table.passesOver())) continue;
-      const found = cellsOf(record, table.rows);
-      const cells = fitted(found, record.start);
-      if (cells === undefined && found[0]?.startsWith("#")) comments += 1;
+      if (rowsToSkip >= 0 || (!isMarked && table.passesOver())) continue;
+      const rawCells = cellsOf(record, table.rows);
+      const cells = fitToWidth(rawCells, record.start);
+      if (cells === undefined && rawCells[0]?.startsWith("#")) comments += 1;
       else if (isMarked && table.passesOver()) continue;
       else if (cells !== undefined) take(cells, record.end / bytes.length, record.line);
-      else refuseWidth(formatRowLocation(table.rows + 1, record.line), found.length, Number(id === 0 || hasWords));
+      else refuseWidth(formatRowLocation(table.rows + 1, record.line), rawCells.length, Number(id === 0 || hasWords));
     }
     if (counts !== undefined) checkCounts(counts, table.rows, bytes);
     return [
@@ -177,21 +183,21 @@ export function readTextSheet(file: Uint8Array, choices: VectorReadOptions): She
       comments > 0 &&
         `${formatCountedNoun(comments, "line")} beginning with # ${comments === 1 ? "was" : "were"} left out.`,
       // Empty rows are not counted, so row numbers differ from the file. This matters when a row has no other id.
-      emptied > 0 && id === undefined && `Empty rows that were skipped: ${emptied}.`,
+      emptyRowCount > 0 && id === undefined && `Empty rows that were skipped: ${emptyRowCount}.`,
       counts &&
         counts.rows !== table.rows &&
         `The first line declares ${counts.rows} rows; the file has ${table.rows}.`,
-      commas && "The numbers have decimal commas.",
+      hasDecimalCommas && "The numbers have decimal commas.",
     ].filter((note) => typeof note === "string");
   };
   return {
     header,
     width,
-    sample: whole.length > 0 ? whole : rows,
+    sample: fittedRows.length > 0 ? fittedRows : rows,
     firstCells,
     keys: hasWords ? { column: 0, counts: false, mostRepeats: LENIENT_DUPLICATE_SHARE } : undefined,
     rows: firstCells.length,
-    numberOf: commas ? numberWithComma : undefined,
+    numberOf: hasDecimalCommas ? numberWithComma : undefined,
     feed,
   };
 }

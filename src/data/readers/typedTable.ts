@@ -12,32 +12,38 @@ interface TypedTable {
   /** The description that the library pandas adds to the files that it writes. */
   readonly pandas: string | undefined;
   readonly notes: readonly string[];
-  /** Calls `take` for each of the first `rows` rows, with a function that gives its cells in `columns`. */
-  read(columns: readonly number[], rows: number, take: (cells: () => readonly unknown[]) => void): void | Promise<void>;
+  /** Calls `onRow` for each of the first `rows` rows, with a function that gives its cells in `columns`. */
+  read(
+    columns: readonly number[],
+    rows: number,
+    onRow: (cells: () => readonly unknown[]) => void,
+  ): void | Promise<void>;
 }
 
 export const MAX_CELLS_PER_BATCH = 1 << 22;
 const MANY_COLUMNS = 64;
 
 export async function createTypedSheet({ names, rows, pandas = "", notes, read }: TypedTable): Promise<Sheet> {
-  const firstRows = async (columns: readonly number[], most: number) => {
-    const found: (readonly unknown[])[] = [];
-    await read(columns, Math.min(rows, most), (cells) => found.push(cells()));
-    return found;
+  const firstRows = async (columns: readonly number[], maxRows: number) => {
+    const collectedRows: (readonly unknown[])[] = [];
+    await read(columns, Math.min(rows, maxRows), (cells) => collectedRows.push(cells()));
+    return collectedRows;
   };
   // A column is decoded page by page. With a column for each number, the first pages are often the whole table.
-  const isWhole = names.length > MANY_COLUMNS && rows * names.length <= MAX_CELLS_PER_BATCH;
-  const kept = await firstRows([...names.keys()], isWhole ? rows : SAMPLE_ROWS);
-  const first = kept.slice(0, SAMPLE_ROWS);
-  const columns = names.flatMap((name, at) => {
-    const paths = new Map(first.flatMap((row) => [...fieldPaths(row[at])]).map((path) => [path.join("."), path]));
+  const isReadAtOnce = names.length > MANY_COLUMNS && rows * names.length <= MAX_CELLS_PER_BATCH;
+  const loadedRows = await firstRows([...names.keys()], isReadAtOnce ? rows : SAMPLE_ROWS);
+  const sampleRows = loadedRows.slice(0, SAMPLE_ROWS);
+  const columns = names.flatMap((name, columnIndex) => {
+    const paths = new Map(
+      sampleRows.flatMap((row) => [...fieldPaths(row[columnIndex])]).map((path) => [path.join("."), path]),
+    );
     // A group that is missing in some rows is no cell of its own.
     if (paths.size > 1) paths.delete("");
-    return [...paths.values()].map((path) => ({ at, path, name: [name, ...path].join(".") }));
+    return [...paths.values()].map((path) => ({ at: columnIndex, path, name: [name, ...path].join(".") }));
   });
   const header = columns.map(({ name }) => name);
-  const sample = first.map((row) => columns.map(({ at, path }) => cellAt(row[at], path)));
-  const mayBeIds = first.some(([cell]) => typeof cell !== "object" && cellLabel(cell) !== undefined);
+  const sample = sampleRows.map((row) => columns.map(({ at, path }) => cellAt(row[at], path)));
+  const mayBeIds = sampleRows.some(([cell]) => typeof cell !== "object" && cellLabel(cell) !== undefined);
   // pandas stores its index as a column, unless it only counts the rows.
   const index = header.indexOf(/"index_columns":\s*\["([^"]+)"\]/.exec(pandas)?.[1] ?? "\0");
   const counts = typeof sample[0]?.[index] !== "string" || header.some((name) => name.trim().toLowerCase() === "id");
@@ -51,9 +57,11 @@ export async function createTypedSheet({ names, rows, pandas = "", notes, read }
     rows,
     async feed({ table, wanted, dimension, choices, take }) {
       checkSize(rows, dimension, choices);
-      const needed = choices.sample && "first" in choices.sample ? Math.min(rows, choices.sample.first) : rows;
-      const places = isWhole ? [...names.keys()] : [...new Set(wanted.map((column) => columns[column]?.at ?? 0))];
-      const positions = columns.map(({ at }) => places.indexOf(at));
+      const neededRows = choices.sample && "first" in choices.sample ? Math.min(rows, choices.sample.first) : rows;
+      const columnIndexes = isReadAtOnce
+        ? [...names.keys()]
+        : [...new Set(wanted.map((column) => columns[column]?.at ?? 0))];
+      const positions = columns.map(({ at }) => columnIndexes.indexOf(at));
       const cells = header.map((): unknown => undefined);
       const takeRow = (cellsOf: () => readonly unknown[]) => {
         if (table.passesOver()) return;
@@ -64,8 +72,8 @@ export async function createTypedSheet({ names, rows, pandas = "", notes, read }
         }
         take(cells, table.rows / rows);
       };
-      if (isWhole) for (const row of kept) takeRow(() => row);
-      else await read(places, needed, takeRow);
+      if (isReadAtOnce) for (const row of loadedRows) takeRow(() => row);
+      else await read(columnIndexes, neededRows, takeRow);
       table.rows = rows;
       return notes;
     },

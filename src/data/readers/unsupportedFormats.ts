@@ -44,16 +44,16 @@ const FORMATS: readonly (readonly [beginning: RegExp, name: string])[] = [
 const YAML_START = /^(?:- +)?[A-Za-z_$][\w$-]*:(?:$| +(?!\[|[-+.\de]+[\s,;]+[-+.\d]))/;
 const YAML_LINE = /^(?:\s|-(?: |$)|[\w$"'.-]+:(?: |$))/;
 
-function isYaml(beginning: string): boolean {
+function isYaml(prefix: string): boolean {
   // The last line may be cut off before its colon.
-  const text = beginning.length < SNIFF_BYTES ? beginning : beginning.replace(/\n.{0,40}$/, "");
-  const all = text.replace(/^\xef\xbb\xbf/, "").split(/\r?\n/);
-  const lines = all.filter((line) => !/^\s*(?:#|---\s*$|%YAML|$)/.test(line));
+  const text = prefix.length < SNIFF_BYTES ? prefix : prefix.replace(/\n.{0,40}$/, "");
+  const allLines = text.replace(/^\xef\xbb\xbf/, "").split(/\r?\n/);
+  const lines = allLines.filter((line) => !/^\s*(?:#|---\s*$|%YAML|$)/.test(line));
   return YAML_START.test(lines[0] ?? "") && lines.every((line) => YAML_LINE.test(line));
 }
 
 /** The format of a file in words that follow "The file is", if no reader takes it: "a Python pickle", "YAML". */
 export function detectUnsupportedFormat(bytes: Uint8Array): string | undefined {
-  const beginning = readFilePrefix(bytes);
-  return FORMATS.find(([pattern]) => pattern.test(beginning))?.[1] ?? (isYaml(beginning) ? "YAML" : undefined);
+  const prefix = readFilePrefix(bytes);
+  return FORMATS.find(([pattern]) => pattern.test(prefix))?.[1] ?? (isYaml(prefix) ? "YAML" : undefined);
 }

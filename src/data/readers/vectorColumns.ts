@@ -36,7 +36,7 @@ export function rowColumns({ sheet, columns }: SheetSurvey): readonly SheetColum
 /** The columns with one number in each cell. */
 export function numberColumns(survey: SheetSurvey): readonly SheetColumn[] {
   return rowColumns(survey).filter(
-    (each) => isNumeric(each.kind) && !(isIndexName(each.name) && hasOnlyIntegers(each)),
+    (column) => isNumeric(column.kind) && !(isIndexName(column.name) && hasOnlyIntegers(column)),
   );
 }
 
@@ -59,10 +59,10 @@ function numberedName({ name = "" }: SheetColumn): string {
  */
 function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
   const groups = [...groupsByPrefix(columns.map(numberedName))];
-  return groups.flatMap(([prefix, places]) => {
-    const group = places.flatMap((at) => columns[at] ?? []);
+  return groups.flatMap(([prefix, indexes]) => {
+    const group = indexes.flatMap((columnIndex) => columns[columnIndex] ?? []);
     const numbers = group.map(({ name }) => Number(name)).toSorted((a, b) => a - b);
-    const steps = new Set(numbers.slice(1).map((number, at) => number - (numbers[at] ?? 0)));
+    const steps = new Set(numbers.slice(1).map((number, index) => number - (numbers[index] ?? 0)));
     return group.length > 1 && (prefix !== "" || steps.size === 1) ? [group] : [];
   });
 }
@@ -78,46 +78,52 @@ export function findMainColumnGroup(columns: readonly SheetColumn[]): readonly S
  */
 export function orderVectorColumns({ survey, vector }: VectorCandidate, isGuess: boolean): readonly SheetColumn[] {
   if (findMainColumnGroup(vector)?.length !== vector.length) return vector;
-  const all = isGuess && groupsIn(rowColumns(survey)).find((group) => group.some((each) => each === vector[0]));
-  const sorted = (all || vector).toSorted((a, b) => trailingNumber(numberedName(a)) - trailingNumber(numberedName(b)));
-  const isPart = sorted.map((each) => vector.includes(each));
+  const wholeGroup =
+    isGuess && groupsIn(rowColumns(survey)).find((group) => group.some((column) => column === vector[0]));
+  const sorted = (wholeGroup || vector).toSorted(
+    (a, b) => trailingNumber(numberedName(a)) - trailingNumber(numberedName(b)),
+  );
+  const isPart = sorted.map((column) => vector.includes(column));
   return sorted.slice(isPart.indexOf(true), isPart.lastIndexOf(true) + 1);
 }
 
 function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidate {
   const { kind, rank, cells, packing } = column;
   const lists = cells.map((cell) => parseCellVector(cell, packing)).filter(isPresentVector);
-  const isWhole = lists.every((list) => Array.from(list).every((value) => !(value % 1)));
-  const found = { survey, vector: [column], length: lists[0]?.length ?? 0 };
-  if (rank < RANKS.list) return { ...found, rank: !isWhole ? rank : rank < 3 ? rank + 0.5 : RANKS.wholeList };
+  const areAllIntegers = lists.every((list) => Array.from(list).every((value) => !(value % 1)));
+  const candidate = { survey, vector: [column], length: lists[0]?.length ?? 0 };
+  if (rank < RANKS.list)
+    return { ...candidate, rank: !areAllIntegers ? rank : rank < 3 ? rank + 0.5 : RANKS.wholeList };
   const doubt = [
-    isWhole && lists.length > 0 && ONLY_INTEGERS_MESSAGE,
+    areAllIntegers && lists.length > 0 && ONLY_INTEGERS_MESSAGE,
     lists.length > 0 && lists.every(({ length }) => length === 1) && "Only lists of one number were found.",
   ].find((reason) => reason !== false);
   // Lists of many lengths are a value for each word or sentence.
-  const isRagged = lists.filter(({ length }) => length !== found.length).length * 4 > lists.length && lists.length > 2;
+  const isRagged =
+    lists.filter(({ length }) => length !== candidate.length).length * 4 > lists.length && lists.length > 2;
   // The only list of a file, if it is doubted, is likely the index of a table.
-  const last = RANKS.doubted + (survey.sheet.form === "record" ? 2 : 0);
-  return { ...found, doubt, rank: doubt || isRagged ? last : kind === "bare" ? RANKS.numbers : RANKS.list };
+  const lastRank = RANKS.doubted + (survey.sheet.form === "record" ? 2 : 0);
+  return { ...candidate, doubt, rank: doubt || isRagged ? lastRank : kind === "bare" ? RANKS.numbers : RANKS.list };
 }
 
 function numbersCandidate(survey: SheetSurvey, vector: readonly SheetColumn[], rank: number): VectorCandidate {
   // Numbered columns and the coordinates x, y, z belong together, even if all their numbers are whole.
-  const apart = vector.filter((column) => column.name !== undefined && !/^[xyz]$|\d$/i.test(numberedName(column)));
+  const unnumbered = vector.filter((column) => column.name !== undefined && !/^[xyz]$|\d$/i.test(numberedName(column)));
   const doubt = [
     vector.length === 1 &&
       `Column ${formatColumnRange(vector)} is the only numeric column, but a vector usually has several numbers.`,
-    apart.length * 2 > vector.length && vector.every(hasOnlyIntegers) && ONLY_INTEGERS_MESSAGE,
+    unnumbered.length * 2 > vector.length && vector.every(hasOnlyIntegers) && ONLY_INTEGERS_MESSAGE,
   ].find((reason) => reason !== false);
   return { survey, vector, length: vector.length, doubt, rank: doubt === undefined ? rank : RANKS.doubted + 1 };
 }
 
 /** The columns of numbers that are one vector: the numbered ones, or else all but the labels of a narrow table. */
 function spreadCandidates(survey: SheetSurvey, numbers: readonly SheetColumn[]): readonly VectorCandidate[] {
-  const main = findMainColumnGroup(numbers);
-  if (main) return [numbersCandidate(survey, main, main.length < LARGE_GROUP ? RANKS.group : RANKS.largeGroup)];
-  const large = groupsIn(numbers).filter(({ length }) => length >= LARGE_GROUP);
-  if (large.length > 1) return large.map((group) => numbersCandidate(survey, group, RANKS.group));
+  const mainGroup = findMainColumnGroup(numbers);
+  if (mainGroup)
+    return [numbersCandidate(survey, mainGroup, mainGroup.length < LARGE_GROUP ? RANKS.group : RANKS.largeGroup)];
+  const largeGroups = groupsIn(numbers).filter(({ length }) => length >= LARGE_GROUP);
+  if (largeGroups.length > 1) return largeGroups.map((group) => numbersCandidate(survey, group, RANKS.group));
   const isNarrow = survey.sheet.header !== undefined && numbers.length < WIDE_TABLE_MIN_COLUMNS;
   const fractions = numbers.filter((column) => !hasOnlyIntegers(column));
   const areLabels = fractions.length > 1 && fractions.length * 2 < numbers.length;
@@ -134,57 +140,60 @@ export function hasVectorName({ name = "", kind }: SheetColumn): boolean {
 
 /** Lists every candidate for the vector, excluding the id column. */
 export function findVectorCandidates(survey: SheetSurvey, id: SheetColumn | undefined): readonly VectorCandidate[] {
-  const others = { ...survey, columns: rowColumns(survey).filter((column) => column !== id) };
-  const lists = others.columns.flatMap((column) => {
+  const surveyWithoutId = { ...survey, columns: rowColumns(survey).filter((column) => column !== id) };
+  const lists = surveyWithoutId.columns.flatMap((column) => {
     // A column with a usual name for texts is a text, even if it contains only numbers.
     if (column.kind === "list" || (column.kind === "bare" && textNameRank(column.name) < 0))
       return [listCandidate(survey, column)];
     return hasVectorName(column) ? [{ survey, vector: [column], rank: RANKS.onlyName, length: 0 }] : [];
   });
-  return [...lists, ...spreadCandidates(survey, numberColumns(others))];
+  return [...lists, ...spreadCandidates(survey, numberColumns(surveyWithoutId))];
 }
 
 /** Formats a column name, or a range such as "v0-v383", as the user would type it. */
 export function formatColumnRange(columns: readonly SheetColumn[]): string {
-  const ends = columns.filter((_, at) => at === 0 || at === columns.length - 1);
-  return ends.map(({ at, name }) => name ?? String(at + 1)).join("-");
+  const endColumns = columns.filter((_, index) => index === 0 || index === columns.length - 1);
+  return endColumns.map(({ at, name }) => name ?? String(at + 1)).join("-");
 }
 
 /** Rejects the file and asks the user to choose, naming each candidate by its shortest unique suffix. */
-function askForVector(candidates: readonly VectorCandidate[], why: string): never {
-  const ends = candidates.map(({ survey: { sheet }, vector }) => {
-    const own = vector.length === 1 ? sheet.fields?.[vector[0]?.at ?? 0]?.names : undefined;
-    const names = [...(sheet.path ?? []), ...(own ?? [formatColumnRange(vector)])];
-    return names.map((_, at) => names.slice(-1 - at).join("."));
+function askForVector(candidates: readonly VectorCandidate[], reason: string): never {
+  const nameOptions = candidates.map(({ survey: { sheet }, vector }) => {
+    const fieldNames = vector.length === 1 ? sheet.fields?.[vector[0]?.at ?? 0]?.names : undefined;
+    const names = [...(sheet.path ?? []), ...(fieldNames ?? [formatColumnRange(vector)])];
+    return names.map((_, index) => names.slice(-1 - index).join("."));
   });
-  const all = ends.flat();
-  const columns = ends.map((own) => own.find((end) => all.indexOf(end) === all.lastIndexOf(end)) ?? own.at(-1) ?? "");
-  rejectFile(`${why} Which of these holds the vector: ${formatColumnNames(columns)}?`, { columns });
+  const allNames = nameOptions.flat();
+  const columns = nameOptions.map(
+    (candidateNames) =>
+      candidateNames.find((end) => allNames.indexOf(end) === allNames.lastIndexOf(end)) ?? candidateNames.at(-1) ?? "",
+  );
+  rejectFile(`${reason} Which of these holds the vector: ${formatColumnNames(columns)}?`, { columns });
 }
 
 /** The most likely candidate. If names and numbers do not decide, the file is refused with a question. */
 export function chooseVector(candidates: readonly VectorCandidate[], isSure: boolean): VectorCandidate {
-  const best = candidates.reduce((least, { rank }) => Math.min(least, rank), Number.POSITIVE_INFINITY);
-  const found = candidates.filter(({ rank }) => rank === best);
-  const long = found.filter(({ length }) => length > SHORT_LIST);
-  const [chosen, other] = long.length === 1 && (long[0]?.length ?? 0) >= LONG_LIST ? long : found;
-  const bare = found.flatMap(({ vector }) => vector).find(({ kind }) => kind === "bare");
-  const comma = bare?.cells.find((cell) => typeof cell === "string" && hasDecimalComma(cell));
+  const bestRank = candidates.reduce((lowest, { rank }) => Math.min(lowest, rank), Number.POSITIVE_INFINITY);
+  const bestCandidates = candidates.filter(({ rank }) => rank === bestRank);
+  const long = bestCandidates.filter(({ length }) => length > SHORT_LIST);
+  const [winner, runnerUp] = long.length === 1 && (long[0]?.length ?? 0) >= LONG_LIST ? long : bestCandidates;
+  const bareColumn = bestCandidates.flatMap(({ vector }) => vector).find(({ kind }) => kind === "bare");
+  const comma = bareColumn?.cells.find((cell) => typeof cell === "string" && hasDecimalComma(cell));
   if (comma)
     rejectFile(`${describeCell(comma)} may be one number or two: put lists into brackets, or write decimal points.`);
-  if (chosen === undefined || other !== undefined) {
+  if (winner === undefined || runnerUp !== undefined) {
     askForVector(
-      found,
-      found.every(({ doubt }) => doubt === ONLY_INTEGERS_MESSAGE)
+      bestCandidates,
+      bestCandidates.every(({ doubt }) => doubt === ONLY_INTEGERS_MESSAGE)
         ? ONLY_INTEGERS_MESSAGE
         : "Several fields could hold the vectors.",
     );
   }
-  if (chosen.rank === RANKS.onlyName && candidates.length > 1)
-    askForVector(candidates, `Column ${formatColumnRange(chosen.vector)} has no vectors in its first rows.`);
+  if (winner.rank === RANKS.onlyName && candidates.length > 1)
+    askForVector(candidates, `Column ${formatColumnRange(winner.vector)} has no vectors in its first rows.`);
   const isSetting =
-    chosen.survey.sheet.form === "record" && chosen.vector.every(({ rank }) => rank > 3) && chosen.length > 0;
-  const doubt = chosen.doubt ?? (isSetting ? "Only one list of numbers was found, which may be a setting." : undefined);
-  if (doubt !== undefined && !isSure) askForVector(found, doubt);
-  return chosen;
+    winner.survey.sheet.form === "record" && winner.vector.every(({ rank }) => rank > 3) && winner.length > 0;
+  const doubt = winner.doubt ?? (isSetting ? "Only one list of numbers was found, which may be a setting." : undefined);
+  if (doubt !== undefined && !isSure) askForVector(bestCandidates, doubt);
+  return winner;
 }

@@ -72,7 +72,7 @@ export interface VectorReadOptions extends FileChoices {
   /** Read windows-1252 as Latin-1, as releases before 0.9.0 did on some versions of Node, to open a run saved there. */
   readonly isLatin1?: boolean | undefined;
   /** Function that is called with the share of the file that has been read, from 0 to 1. */
-  readonly onProgress?: ((share: number) => void) | undefined;
+  readonly onProgress?: ((progress: number) => void) | undefined;
 }
 
 /** Error for a file that cannot be read as vectors. `readVectors` turns it into a result. */
@@ -86,8 +86,8 @@ export class VectorFileError extends Error {
 }
 
 /** Throws a {@link VectorFileError} with a message for the user. */
-export function rejectFile(message: string, more: Omit<ReadProblem, "message"> = {}): never {
-  throw new VectorFileError({ message, ...more });
+export function rejectFile(message: string, details: Omit<ReadProblem, "message"> = {}): never {
+  throw new VectorFileError({ message, ...details });
 }
 
 export function formatReadProblem({ message, taken }: ReadProblem): string {
@@ -105,8 +105,8 @@ export function formatRowLocation(row: number, line = row): string {
 }
 
 /** A count with its noun: "1 number", "2 numbers". */
-export function formatCountedNoun(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
+export function formatCountedNoun(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** An ordinal number: "2nd", "5th", "21st". */
@@ -120,16 +120,16 @@ export function isInSample(row: number, sample: RowSample = { every: 1 }): boole
   return "first" in sample ? row < sample.first : row % sample.every === 0;
 }
 
-export function describeSample(sample: RowSample, taken: number, rows: number): string {
-  const which = "first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`;
-  return `${formatCountedNoun(taken, "row")} of ${rows} were taken: ${which}.`;
+export function describeSample(sample: RowSample, takenRows: number, rows: number): string {
+  const selectionText = "first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`;
+  return `${formatCountedNoun(takenRows, "row")} of ${rows} were taken: ${selectionText}.`;
 }
 
-/** The note on `count` omitted rows. `first` is the location of the first one. */
-export function describeSkippedRows(reason: string, count: number, first: string): string {
+/** The note on `count` omitted rows. `firstLocation` is the location of the first one. */
+export function describeSkippedRows(reason: string, count: number, firstLocation: string): string {
   return count === 1
-    ? `1 row ${reason} is left out: ${first.toLowerCase()}.`
-    : `${count} rows ${reason} are left out; the first is ${first.toLowerCase()}.`;
+    ? `1 row ${reason} is left out: ${firstLocation.toLowerCase()}.`
+    : `${count} rows ${reason} are left out; the first is ${firstLocation.toLowerCase()}.`;
 }
 
 /** Maximum number of vectors with `dimension` numbers that can be loaded together. */
@@ -154,10 +154,10 @@ export function checkSize(
   rows: number,
   dimension: number,
   { sample }: VectorReadOptions,
-  place = formatRowLocation(1),
+  location = formatRowLocation(1),
 ): void {
   if (rows === 0) rejectFile("The file has no rows.");
   if (dimension > MAX_DIMENSION)
-    rejectFile(`${place} has ${dimension} numbers: at most ${MAX_DIMENSION} can be loaded.`);
+    rejectFile(`${location} has ${dimension} numbers: at most ${MAX_DIMENSION} can be loaded.`);
   if (sample === undefined && rows > rowsThatFit(dimension)) rejectTooManyRows(rows, dimension);
 }

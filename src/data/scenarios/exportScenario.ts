@@ -35,12 +35,12 @@ interface ExportMetadata {
 /** Encodes `cluster`, omitting defaults. */
 function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]> {
   const majority = defaultQuorumSize(config.replicaCount);
-  const usual = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
+  const defaultOptions = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
   const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
   const { recovery = "waitForLeader", rollingRestart = "unchecked" } = config;
   const { restartQuorum = "countOnly", wipedLeader = "stalls", siblingLookup = "newerOnly" } = config;
   return {
-    ...omitDefaults(clusterForm.write({ ...config, visitTime }), usual),
+    ...omitDefaults(clusterForm.write({ ...config, visitTime }), defaultOptions),
     quorumCheck,
     copying,
     recovery,
@@ -53,8 +53,10 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
 
 /** With shards, the controller's members run on machines, which the codec names like replicas. */
 function withMachineNames(file: ReturnType<typeof clusterFile>): ReturnType<typeof clusterFile> {
-  const first = file.metadata?.firstMember;
-  const cluster = first ? { ...file, metadata: { ...file.metadata, firstMember: toMachineName(first) } } : file;
+  const metadataMember = file.metadata?.firstMember;
+  const cluster = metadataMember
+    ? { ...file, metadata: { ...file.metadata, firstMember: toMachineName(metadataMember) } }
+    : file;
   const { members, firstMember } = cluster.controller ?? {};
   if (members === undefined && firstMember === undefined) return cluster;
   const rename = (name: string): string => (MACHINE_NAME.test(name) ? toMachineName(name) : name);
@@ -66,20 +68,24 @@ function withMachineNames(file: ReturnType<typeof clusterFile>): ReturnType<type
   return { ...cluster, controller };
 }
 
-function wholeNetwork({ quality, overrides, minimumLatency }: NetworkConfig) {
-  const links = overrides.map(({ from, to, quality: own }) => ({ from, to, ...explicitLinkQuality(own) }));
+function encodeNetwork({ quality, overrides, minimumLatency }: NetworkConfig) {
+  const links = overrides.map(({ from, to, quality: linkQuality }) => ({
+    from,
+    to,
+    ...explicitLinkQuality(linkQuality),
+  }));
   return networkForm.write({ ...explicitLinkQuality(quality), minimumLatency, links });
 }
 
 /** Encodes `network`. Round trips between regions become per-link settings. */
 function networkFile(config: NetworkConfig): NonNullable<ScenarioFile["network"]> {
-  const whole = wholeNetwork(config);
-  const changed = omitDefaults(whole, wholeNetwork(DEFAULT_NETWORK));
+  const allOptions = encodeNetwork(config);
+  const changed = omitDefaults(allOptions, encodeNetwork(DEFAULT_NETWORK));
   // The common latency is written too. Otherwise a reader would combine these latencies with the default one.
-  return changed.latencyByClass === undefined ? changed : { ...changed, latency: whole.latency };
+  return changed.latencyByClass === undefined ? changed : { ...changed, latency: allOptions.latency };
 }
 
-function wholeWorkload(config: WorkloadConfig): WorkloadFile {
+function encodeFullWorkload(config: WorkloadConfig): WorkloadFile {
   const {
     embedding = "onlyLetters",
     findLeaderAfter = ZERO,
@@ -92,20 +98,20 @@ function wholeWorkload(config: WorkloadConfig): WorkloadFile {
 
 /** Encodes `workload`. Options with a legacy default are always written. */
 function workloadFile(config: WorkloadConfig): WorkloadFile {
-  const whole = wholeWorkload(config);
-  const changed = omitDefaults(whole, wholeWorkload(DEFAULT_WORKLOAD));
+  const allOptions = encodeFullWorkload(config);
+  const changed = omitDefaults(allOptions, encodeFullWorkload(DEFAULT_WORKLOAD));
   // All three rates are written, because a missing rate in a `workload` means zero.
   const { writesPerSecond, readsPerSecond, searchesPerSecond } = config;
-  const ways = Object.fromEntries(ALWAYS_WRITTEN_OPTIONS.map((key) => [key, whole[key]]));
-  return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, ...ways };
+  const requiredOptions = Object.fromEntries(ALWAYS_WRITTEN_OPTIONS.map((key) => [key, allOptions[key]]));
+  return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, ...requiredOptions };
 }
 
 export function encodeRunConfig(
   config: RunConfig,
 ): Pick<ScenarioFile, "seed" | "reach" | "clocks" | "faults" | "cluster" | "shards" | "network" | "workload"> {
   const { links, ...quality } = networkFile(config.network);
-  const named = links?.map((link) => ({ ...link, from: toMachineName(link.from), to: toMachineName(link.to) }));
-  const network = { ...quality, ...(links && { links: config.shards === undefined ? links : named }) };
+  const machineLinks = links?.map((link) => ({ ...link, from: toMachineName(link.from), to: toMachineName(link.to) }));
+  const network = { ...quality, ...(links && { links: config.shards === undefined ? links : machineLinks }) };
   return {
     seed: config.seed,
     reach: config.reach ?? "wide",
@@ -143,16 +149,16 @@ export function runToScenario(
   };
 }
 
-/** Returns the time of the last command, or `until` if that is later. */
-export function latestCommandTime(commands: readonly Pick<TimedCommand, "at">[], until: Micros): Micros {
-  return commands.reduce((end, { at }) => later(end, at), until);
+/** Returns the time of the last command, or `endTime` if that is later. */
+export function latestCommandTime(commands: readonly Pick<TimedCommand, "at">[], endTime: Micros): Micros {
+  return commands.reduce((end, { at }) => later(end, at), endTime);
 }
 
 /** Digest of a run's configuration and commands. Two runs with the same digest have the same history. */
 export function inputsDigest({ config, commands }: Pick<RunInputs, "config" | "commands">): HashText {
   const hash = createHash();
   feedCanonical(hash, config);
-  for (const timed of commands) feedTimed(hash, timed);
+  for (const timedCommand of commands) feedTimed(hash, timedCommand);
   feedInteger(hash, commands.length);
   return hashText(hash);
 }

@@ -16,10 +16,10 @@ export function loadBuiltInScenario(name: string, seed?: number): ScenarioResult
   if (file === undefined) {
     return { ok: false, problem: `There is no scenario “${name}”. Choose one of ${builtInNames.join(", ")}.` };
   }
-  const checked = checkScenario(file);
-  const made = checked.ok ? compileScenario(checked.value, { seed }) : checked;
-  if (!made.ok) return made;
-  const { title, about, view, config, commands } = made.value;
+  const checkedScenario = checkScenario(file);
+  const compiled = checkedScenario.ok ? compileScenario(checkedScenario.value, { seed }) : checkedScenario;
+  if (!compiled.ok) return compiled;
+  const { title, about, view, config, commands } = compiled.value;
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
   return { ok: true, value: { name, title, about, view, inputs } };
 }

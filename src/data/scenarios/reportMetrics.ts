@@ -136,9 +136,9 @@ const shardedMetrics = {
 
 export const METRIC_UNITS = { ...clusterMetrics, ...shardedMetrics };
 
-function pathsIn(units: Units, before = ""): readonly (readonly [string, MetricUnit])[] {
+function pathsIn(units: Units, prefix = ""): readonly (readonly [string, MetricUnit])[] {
   return Object.entries(units).flatMap(([key, unit]) =>
-    typeof unit === "string" ? [[`${before}${key}`, unit] as const] : pathsIn(unit, `${before}${key}.`),
+    typeof unit === "string" ? [[`${prefix}${key}`, unit] as const] : pathsIn(unit, `${prefix}${key}.`),
   );
 }
 
@@ -171,8 +171,8 @@ function canonicalPath(path: string): string {
 
 /** Returns the unit of a metric such as `writes.lost`, or undefined for an unknown path. */
 export function reportMetricUnit(path: string): MetricUnit | undefined {
-  const common = canonicalPath(path);
-  return clusterPaths.get(common) ?? shardedPaths.get(common);
+  const canonical = canonicalPath(path);
+  return clusterPaths.get(canonical) ?? shardedPaths.get(canonical);
 }
 
 /** Returns the metric's unit or, if this topology has no such metric, an error message and the offending name. */
@@ -181,10 +181,10 @@ export function resolveMetric(
   { replicas, clients, sharded, hasController }: TopologySize,
 ): MetricUnit | readonly [string, string?] {
   const paths = sharded === undefined ? clusterPaths : shardedPaths;
-  const common = canonicalPath(path);
-  const unit = paths.get(common);
+  const canonical = canonicalPath(path);
+  const unit = paths.get(canonical);
   if (unit === undefined) {
-    if (sharded === undefined && shardedPaths.has(common))
+    if (sharded === undefined && shardedPaths.has(canonical))
       return ['only a sharded cluster reports this figure. Add "shards" to the scenario, or remove the limit.'];
     return [`unknown report figure. Did you mean "${nearestWord(path, [...paths.keys()])}"?`];
   }

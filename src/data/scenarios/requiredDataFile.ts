@@ -29,8 +29,8 @@ function describedData(file: DataFile) {
 
 /** The name of a scenario's dataset; undefined when it is a file whose content is not yet known. */
 export function scenarioDataset({ workload }: ScenarioFile): DatasetName | undefined {
-  const named = workload?.dataset;
-  return typeof named === "object" ? describedData(named) : (named ?? "products");
+  const dataset = workload?.dataset;
+  return typeof dataset === "object" ? describedData(dataset) : (dataset ?? "products");
 }
 
 /** The vector file that a scenario names; undefined when its dataset is built in. */
@@ -44,8 +44,8 @@ export function findMissingDataFile(file: ScenarioFile): RequiredDataset | undef
   return dataset === undefined || !isDatasetInMemory(dataset) ? scenarioDataFile(file) : undefined;
 }
 
-export function describeMissingDataFile(wanted: RequiredDataset): string {
-  const { file, bytes } = wanted;
+export function describeMissingDataFile(required: RequiredDataset): string {
+  const { file, bytes } = required;
   return bytes === undefined
     ? `This run uses ${file}. Open the file to continue.`
     : describeMissingData({ file, bytes });
@@ -56,35 +56,38 @@ function sizeOf({ rows, dimension }: RequiredDataset): string | undefined {
 }
 
 /** True if `data` comes from the wanted file: by the digest of its bytes, or in legacy runs by its name and size. */
-function isSameFile(wanted: RequiredDataset, data: RequiredDataset): boolean {
-  if (wanted.fileDigest !== undefined) return wanted.fileDigest === data.fileDigest;
-  return wanted.bytes === data.bytes && wanted.file === data.file;
+function isSameFile(required: RequiredDataset, data: RequiredDataset): boolean {
+  if (required.fileDigest !== undefined) return required.fileDigest === data.fileDigest;
+  return required.bytes === data.bytes && required.file === data.file;
 }
 
 /** Returns an error if the embedder differs from the run's, or if both the file and its vectors do. */
-export function describeFileMismatch(wanted: RequiredDataset, data: RequiredDataset): string | undefined {
-  if (wanted.embedder !== undefined && wanted.embedder !== findTextEmbedder(data))
-    return `${data.file} was not embedded with "${wanted.embedder}", which this run needs.`;
-  if (wanted.digest === undefined || wanted.digest === data.digest || isSameFile(wanted, data)) return undefined;
-  const [before, now] = [sizeOf(wanted), sizeOf(data)];
-  const differs = before === undefined || before === now ? "its contents differ" : `it is ${now} instead of ${before}`;
+export function describeFileMismatch(required: RequiredDataset, data: RequiredDataset): string | undefined {
+  if (required.embedder !== undefined && required.embedder !== findTextEmbedder(data))
+    return `${data.file} was not embedded with "${required.embedder}", which this run needs.`;
+  if (required.digest === undefined || required.digest === data.digest || isSameFile(required, data)) return undefined;
+  const [requiredSize, actualSize] = [sizeOf(required), sizeOf(data)];
+  const differs =
+    requiredSize === undefined || requiredSize === actualSize
+      ? "its contents differ"
+      : `it is ${actualSize} instead of ${requiredSize}`;
   return `${data.file} is not the file that this run was made with: ${differs}.`;
 }
 
 /** Embedding takes minutes, and cannot give the wanted digest if the number of rows differs. */
-export function describeTextMismatch(wanted: RequiredDataset, { source, ids }: TextFile): string | undefined {
-  const { embedder, dimension, rows = ids.length } = wanted;
+export function describeTextMismatch(required: RequiredDataset, { source, ids }: TextFile): string | undefined {
+  const { embedder, dimension, rows = ids.length } = required;
   return rows === ids.length
     ? undefined
-    : describeFileMismatch(wanted, { ...source, embedder, dimension, rows: ids.length });
+    : describeFileMismatch(required, { ...source, embedder, dimension, rows: ids.length });
 }
 
 /** A note that the right file now gives other vectors than when the run was made; undefined if it does not. */
-export function describeParsingChange(wanted: RequiredDataset, data: ImportedDataset): string | undefined {
-  if (wanted.digest === undefined || wanted.digest === data.digest) return undefined;
-  const [before, now] = [sizeOf(wanted), sizeOf(data)];
-  const how = before === now ? "" : ` (${now} instead of ${before})`;
-  return `${data.file} is now read differently than when this run was made${how}, so the results may differ.`;
+export function describeParsingChange(required: RequiredDataset, data: ImportedDataset): string | undefined {
+  if (required.digest === undefined || required.digest === data.digest) return undefined;
+  const [requiredSize, actualSize] = [sizeOf(required), sizeOf(data)];
+  const sizeNote = requiredSize === actualSize ? "" : ` (${actualSize} instead of ${requiredSize})`;
+  return `${data.file} is now read differently than when this run was made${sizeNote}, so the results may differ.`;
 }
 
 /** The scenario with the loaded vectors `data` as its dataset. */

@@ -20,12 +20,12 @@ import {
   VALUE_PLACEHOLDER,
 } from "./validation/scenarioProblem.ts";
 
-const bound = z.optional(
+const boundSchema = z.optional(
   z.union([z.number(), z.string()], { error: 'must be a number, or a duration such as "100ms"' }),
 );
 
 const limit = objectCodec(
-  { ...aliasedField("max", bound), ...aliasedField("min", bound) },
+  { ...aliasedField("max", boundSchema), ...aliasedField("min", boundSchema) },
   'must be a limit such as { "max": 1 }',
 );
 
@@ -63,51 +63,53 @@ function boundProblem(unit: MetricUnit, value: Bound): string | undefined {
 function limitProblem(
   path: JsonPath,
   figure: string,
-  given: LimitFile,
-  named: TopologySize,
+  bounds: LimitFile,
+  topologySize: TopologySize,
 ): ScenarioProblem | undefined {
-  const unit = resolveMetric(figure, named);
+  const unit = resolveMetric(figure, topologySize);
   if (typeof unit !== "string") return problemAt(path, ...unit);
-  for (const [key, value] of Object.entries(given)) {
+  for (const [key, value] of Object.entries(bounds)) {
     const message = boundProblem(unit, value);
     if (message !== undefined) return problemAt([...path, key], message, value);
   }
-  const { most, least } = limitOf(unit, given);
+  const { most, least } = limitOf(unit, bounds);
   if (most === undefined && least === undefined) {
-    return problemAt(path, `the limit ${VALUE_PLACEHOLDER} is empty. Add "max" or "min".`, given);
+    return problemAt(path, `the limit ${VALUE_PLACEHOLDER} is empty. Add "max" or "min".`, bounds);
   }
   if ((least ?? 0) <= (most ?? Number.POSITIVE_INFINITY)) return undefined;
-  const [min, max] = [spellingIn(given, "min"), spellingIn(given, "max")];
+  const [min, max] = [spellingIn(bounds, "min"), spellingIn(bounds, "max")];
   return problemAt(
     [...path, min],
     `${VALUE_PLACEHOLDER} is greater than "${max}". Lower "${min}" or raise "${max}".`,
-    limit.read(given).least,
+    limit.read(bounds).least,
   );
 }
 
 /** Returns the first problem. A guarantee cannot be both required and listed in `expect`. */
 export function validateRequirements(
-  given: RequirementsFile,
-  { expect, ...named }: TopologySize & { readonly expect: readonly string[] },
+  list: RequirementsFile,
+  { expect, ...topologySize }: TopologySize & { readonly expect: readonly string[] },
   key = "require",
 ): ScenarioProblem | undefined {
-  return findFirstProblem(given, (one, at) => {
-    const path = [key, at];
-    if (typeof one !== "string") {
-      const limits = Object.entries(one);
-      return findFirstProblem(limits, ([figure, limit]) => limitProblem([...path, figure], figure, limit, named));
+  return findFirstProblem(list, (requirement, index) => {
+    const path = [key, index];
+    if (typeof requirement !== "string") {
+      const limits = Object.entries(requirement);
+      return findFirstProblem(limits, ([figure, limit]) =>
+        limitProblem([...path, figure], figure, limit, topologySize),
+      );
     }
-    if (!expect.includes(one)) return undefined;
+    if (!expect.includes(requirement)) return undefined;
     return problemAt(
       path,
       `${VALUE_PLACEHOLDER} is also in "expect", which lists guarantees that must be violated. Remove it from one list.`,
-      one,
+      requirement,
     );
   });
 }
 
-function limitOf(unit: MetricUnit, given: LimitFile): { readonly most?: number; readonly least?: number } {
-  const { most, least } = limit.read(given);
+function limitOf(unit: MetricUnit, bounds: LimitFile): { readonly most?: number; readonly least?: number } {
+  const { most, least } = limit.read(bounds);
   const inUnit = (value: number | string) => {
     if (typeof value === "number") return value;
     return unit === "ms" ? toMillis(parseDuration(value)) : toSeconds(parseDuration(value));
@@ -119,16 +121,18 @@ function limitOf(unit: MetricUnit, given: LimitFile): { readonly most?: number; 
 }
 
 /** Returns one requirement per guarantee and per limited metric. */
-export function decodeRequirements(given: RequirementsFile): readonly Requirement[] {
-  return given.flatMap((one): readonly Requirement[] => {
-    if (typeof one === "string") return [{ verdict: one }];
-    return Object.entries(one).flatMap(([figure, limits]) => {
+export function decodeRequirements(list: RequirementsFile): readonly Requirement[] {
+  return list.flatMap((requirement): readonly Requirement[] => {
+    if (typeof requirement === "string") return [{ verdict: requirement }];
+    return Object.entries(requirement).flatMap(([figure, limits]) => {
       const unit = reportMetricUnit(figure);
       return unit === undefined ? [] : [{ figure, unit, ...limitOf(unit, limits) }];
     });
   });
 }
 
-export function encodeRequirements(all: readonly Requirement[]): RequirementsFile {
-  return all.map((one) => ("verdict" in one ? one.verdict : { [one.figure]: limit.write(one) }));
+export function encodeRequirements(list: readonly Requirement[]): RequirementsFile {
+  return list.map((requirement) =>
+    "verdict" in requirement ? requirement.verdict : { [requirement.figure]: limit.write(requirement) },
+  );
 }

@@ -88,38 +88,38 @@ function newerVersion(file: unknown): string | undefined {
  * Validates parsed JSON and applies legacy defaults where needed. If `era` is omitted, it is inferred from the file.
  */
 export function checkScenario(file: unknown, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
-  const newer = newerVersion(file);
-  if (newer !== undefined) return failed(newer);
-  const checked = schema.safeParse(file, { reportInput: false });
-  if (!checked.success) return failed(formatScenarioProblem(problemFromZodIssues(file, checked.error.issues)));
-  return checkScenarioSemantics(checked.data, era);
+  const versionError = newerVersion(file);
+  if (versionError !== undefined) return failed(versionError);
+  const parsed = schema.safeParse(file, { reportInput: false });
+  if (!parsed.success) return failed(formatScenarioProblem(problemFromZodIssues(file, parsed.error.issues)));
+  return checkScenarioSemantics(parsed.data, era);
 }
 
 /** Checks a scenario file whose options and types are already known to be correct. */
 export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
-  const { file: plain, problem: wrongSetting } = expandSettings(file);
+  const { file: expandedFile, problem: wrongSetting } = expandSettings(file);
   if (wrongSetting !== undefined) return failed(formatScenarioProblem(wrongSetting));
-  const problem = crossValidateScenario(expandPreset(plain));
+  const problem = crossValidateScenario(expandPreset(expandedFile));
   if (problem !== undefined) {
-    const isDerived = valueAt(file, problem.path) === undefined && valueAt(plain, problem.path) !== undefined;
+    const isDerived = valueAt(file, problem.path) === undefined && valueAt(expandedFile, problem.path) !== undefined;
     return failed(
-      `${formatExpandedProblem(plain, problem)}${isDerived ? ' This option follows from "cluster.settings".' : ""}`,
+      `${formatExpandedProblem(expandedFile, problem)}${isDerived ? ' This option follows from "cluster.settings".' : ""}`,
     );
   }
   // A setting can add shards, and readers of the checked file recognise a sharded cluster by this section.
-  const whole = plain.shards === undefined ? file : { ...file, shards: file.shards ?? {} };
-  return { ok: true, value: applyEraDefaults(whole, era ?? eraOfFile(file)) };
+  const completeFile = expandedFile.shards === undefined ? file : { ...file, shards: file.shards ?? {} };
+  return { ok: true, value: applyEraDefaults(completeFile, era ?? eraOfFile(file)) };
 }
 
 /** By default the app opens shortly before the first action, at normal speed. */
 function viewOf({ view, actions = [] }: ScenarioFile): Scenario["view"] {
-  let first = LATEST_VIEW;
+  let firstTime = LATEST_VIEW;
   for (const { at } of actions) {
     const time = at === undefined ? ZERO : parseDuration(at);
-    if (time > ZERO && time < first) first = time;
+    if (time > ZERO && time < firstTime) firstTime = time;
   }
-  const before = micros(Math.max(0, first - millis(1_500)));
-  return { at: view?.at === undefined ? before : parseDuration(view.at), speed: view?.speed ?? 1 };
+  const startTime = micros(Math.max(0, firstTime - millis(1_500)));
+  return { at: view?.at === undefined ? startTime : parseDuration(view.at), speed: view?.speed ?? 1 };
 }
 
 /** Caps the time of the first action, so that by default the app opens no later than 5 s into the run. */
@@ -127,22 +127,23 @@ const LATEST_VIEW = seconds(6.5);
 
 /** Makes the run of a checked file. */
 export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides = {}): ScenarioResult<Scenario> {
-  const wanted = findMissingDataFile(file);
-  if (wanted !== undefined) return { ok: false, problem: describeMissingDataFile(wanted), wanted };
+  const missingData = findMissingDataFile(file);
+  if (missingData !== undefined)
+    return { ok: false, problem: describeMissingDataFile(missingData), wanted: missingData };
   const config = buildRunConfig(file, choices.seed);
   const until = choices.until ?? scenarioEndTime(file);
   const { inclusive = false } = file;
   // Only the app writes `inclusive`. Saved runs must always open, so impossible actions in them are omitted.
   const { leavesOut = inclusive, goesOn } = choices;
-  const made = actionsToCommands(file.actions ?? [], config, { until, inclusive, leavesOut, goesOn });
-  if (!made.ok) return failed(formatScenarioProblem(made.problem));
-  const pressed = leavesOut ? undefined : validateLessonButtons(file, config);
-  if (pressed !== undefined) return failed(formatScenarioProblem(pressed));
+  const commandsResult = actionsToCommands(file.actions ?? [], config, { until, inclusive, leavesOut, goesOn });
+  if (!commandsResult.ok) return failed(formatScenarioProblem(commandsResult.problem));
+  const buttonProblem = leavesOut ? undefined : validateLessonButtons(file, config);
+  if (buttonProblem !== undefined) return failed(formatScenarioProblem(buttonProblem));
   const { title = "", about = "", expect = [] } = file;
   const view = viewOf(file);
   // The file describes its own end, so these are wrong for any other end.
   const { events, hash }: Partial<ScenarioFile> = choices.until === undefined ? file : {};
-  const commands = withAdjustedScript({ config, commands: made.commands });
+  const commands = withAdjustedScript({ config, commands: commandsResult.commands });
   const scenes = (file.scenes ?? []).map(sceneCodec.read);
   const lesson = file.lesson && lessonForm.read(file.lesson);
   const require = decodeRequirements(file.require ?? []);

@@ -32,8 +32,8 @@ export async function recognizeVectors(
   const cosines: number[] = [];
   for (const { text, vector } of samples) {
     if (vector.length !== EMBEDDERS[embedder.name].dimension) continue;
-    const own = (await embedder.embed(text)).vector;
-    cosines.push(own.reduce((sum, value, at) => sum + value * (vector[at] ?? 0), 0));
+    const computedVector = (await embedder.embed(text)).vector;
+    cosines.push(computedVector.reduce((sum, value, index) => sum + value * (vector[index] ?? 0), 0));
   }
   const cosine = cosines.sort((a, b) => a - b)[cosines.length >> 1] ?? 0;
   return { isRecognized: cosine >= MIN_RECOGNITION_COSINE, cosine };

@@ -28,8 +28,8 @@ export function hasWords(text: string): boolean {
 export const lexicalEmbedder: TextEmbedder = {
   name: "lexical",
   async embed(text: string): Promise<TextEmbedding> {
-    const embedded = embedText(text);
-    if (!embedded.ok) throw new Error(embedded.message);
-    return { vector: embedded.vector, isCut: false };
+    const embeddingResult = embedText(text);
+    if (!embeddingResult.ok) throw new Error(embeddingResult.message);
+    return { vector: embeddingResult.vector, isCut: false };
   },
 };

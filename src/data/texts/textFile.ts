@@ -44,21 +44,21 @@ export async function embedTextFile(
 ): Promise<EmbeddedFile> {
   const { dimension } = EMBEDDERS[embedder.name];
   const vectors = new Float32Array(texts.length * dimension);
-  let cutCount = 0;
+  let truncatedCount = 0;
   for (const [row, text] of texts.entries()) {
     const { vector, isCut } = await embedder.embed(text);
     vectors.set(vector, row * dimension);
-    if (isCut) cutCount += 1;
+    if (isCut) truncatedCount += 1;
     onProgress?.(row + 1);
   }
   const content = { ids, texts, vectors };
   const digest = digestOfTable(content, dimension);
   const data = { ...source, digest, rows: ids.length, dimension, embedder: embedder.name };
-  return { table: { data, ...content }, cutCount };
+  return { table: { data, ...content }, cutCount: truncatedCount };
 }
 
-export function describeCutTexts(cutCount: number): string | undefined {
-  if (cutCount === 0) return undefined;
-  const texts = cutCount === 1 ? "1 long text was" : `${cutCount.toLocaleString("en-US")} long texts were`;
+export function describeCutTexts(truncatedCount: number): string | undefined {
+  if (truncatedCount === 0) return undefined;
+  const texts = truncatedCount === 1 ? "1 long text was" : `${truncatedCount.toLocaleString("en-US")} long texts were`;
   return `${texts} cut: the model reads only the first 256 tokens, about 200 words.`;
 }

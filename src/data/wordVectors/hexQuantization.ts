@@ -14,7 +14,7 @@ export function decodeHexVector(text: string, steps: number = DEFAULT_LEVELS): I
  */
 export function encodeHexVector(row: ArrayLike<number>, steps: number = DEFAULT_LEVELS): string {
   const values = Array.from(row);
-  const most = values.reduce((largest, value) => Math.max(largest, Math.abs(value)), 0) || 1;
-  const digits = values.map((value) => Math.min(steps - 1, Math.floor(((value / most + 1) / 2) * steps)));
+  const maxMagnitude = values.reduce((largest, value) => Math.max(largest, Math.abs(value)), 0) || 1;
+  const digits = values.map((value) => Math.min(steps - 1, Math.floor(((value / maxMagnitude + 1) / 2) * steps)));
   return digits.map((digit) => digit.toString(16)).join("");
 }

@@ -21,8 +21,10 @@ export function buildHybridEmbedding(
   memory: WordFeatureCache = new Map(),
 ): Float32Array | undefined {
   const sides = new Float64Array(lexicalDimension);
-  const letters = tryNormalize(sumLexicalFeatures(words, lexicalDimension - SEMANTIC_DIMENSION, memory)) ?? [];
-  for (const [at, value] of (tryNormalize(meaning) ?? []).entries()) sides[at] = Math.sqrt(1 - LEXICAL_WEIGHT) * value;
-  for (const [at, value] of letters.entries()) sides[SEMANTIC_DIMENSION + at] = Math.sqrt(LEXICAL_WEIGHT) * value;
+  const lexicalVector = tryNormalize(sumLexicalFeatures(words, lexicalDimension - SEMANTIC_DIMENSION, memory)) ?? [];
+  for (const [index, value] of (tryNormalize(meaning) ?? []).entries())
+    sides[index] = Math.sqrt(1 - LEXICAL_WEIGHT) * value;
+  for (const [index, value] of lexicalVector.entries())
+    sides[SEMANTIC_DIMENSION + index] = Math.sqrt(LEXICAL_WEIGHT) * value;
   return tryNormalize(sides);
 }

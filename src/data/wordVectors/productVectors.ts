@@ -14,6 +14,6 @@ export function decodeProductVectors(): readonly Int8Array[] {
   const numbers = decodeHexVector(shop.meanings, PRODUCT_QUANTIZATION_LEVELS);
   const count = numbers.length / SEMANTIC_DIMENSION;
   return Array.from({ length: count }, (_, product) => {
-    return Int8Array.from({ length: SEMANTIC_DIMENSION }, (__, at) => numbers[at * count + product] ?? 0);
+    return Int8Array.from({ length: SEMANTIC_DIMENSION }, (__, index) => numbers[index * count + product] ?? 0);
   });
 }

@@ -13,9 +13,9 @@ function findPrecomputedQuery(text: string): Int8Array | undefined {
   if (meanings === undefined) {
     const numbers = decodeHexVector(known.meanings);
     meanings = new Map(
-      known.questions.map((question, at) => [
+      known.questions.map((question, index) => [
         question,
-        numbers.subarray(at * SEMANTIC_DIMENSION, (at + 1) * SEMANTIC_DIMENSION),
+        numbers.subarray(index * SEMANTIC_DIMENSION, (index + 1) * SEMANTIC_DIMENSION),
       ]),
     );
   }
@@ -30,9 +30,9 @@ const TABLE_NOT_LOADED: EmbeddingResult = {
 /** Call {@link loadWordTable} first, unless the text is a built-in query. */
 export function embedSemantic(parts: readonly WeightedText[]): EmbeddingResult {
   const words = weighWords(parts);
-  const [only, ...more] = parts;
-  const finished = only === undefined || more.length > 0 ? undefined : findPrecomputedQuery(only.text);
-  if (finished === undefined && !isWordTableLoaded()) return TABLE_NOT_LOADED;
-  const vector = buildHybridEmbedding(finished ?? sumWordVectors(words), words);
+  const [only, ...otherParts] = parts;
+  const precomputed = only === undefined || otherParts.length > 0 ? undefined : findPrecomputedQuery(only.text);
+  if (precomputed === undefined && !isWordTableLoaded()) return TABLE_NOT_LOADED;
+  const vector = buildHybridEmbedding(precomputed ?? sumWordVectors(words), words);
   return vector === undefined ? EMPTY_TEXT_ERROR : { ok: true, vector };
 }

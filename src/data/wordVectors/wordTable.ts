@@ -22,29 +22,29 @@ interface TableFile {
 // The annotation leaves the table out of bundles that never call `loadWordTable`, such as the phones' worker.
 const file = /* @__PURE__ */ lazyModule((): Promise<{ readonly default: TableFile }> => import("./table.json"));
 
-let given: TableFile | undefined;
+let tableFile: TableFile | undefined;
 let table: Table | undefined;
 
 /** Supplies the table synchronously, for callers that cannot await it. */
 export function setWordTable(content: TableFile): void {
-  given = content;
+  tableFile = content;
 }
 
-function read({ words, weights, vectors }: TableFile): Table {
+function parseTable({ words, weights, vectors }: TableFile): Table {
   const byPlace = atob(weights);
-  const places = words.split(" ").map((word, at): [string, Word] => {
-    return [word, { start: at * SEMANTIC_DIMENSION, weight: byPlace.charCodeAt(at) }];
+  const entries = words.split(" ").map((word, index): [string, Word] => {
+    return [word, { start: index * SEMANTIC_DIMENSION, weight: byPlace.charCodeAt(index) }];
   });
-  return { words: new Map(places), numbers: decodeHexVector(vectors) };
+  return { words: new Map(entries), numbers: decodeHexVector(vectors) };
 }
 
 /** Until this resolves, only built-in queries can be embedded semantically. */
 export async function loadWordTable(): Promise<void> {
-  given ??= (await file.load()).default;
+  tableFile ??= (await file.load()).default;
 }
 
 export function isWordTableLoaded(): boolean {
-  return given !== undefined;
+  return tableFile !== undefined;
 }
 
 /**
@@ -53,13 +53,13 @@ export function isWordTableLoaded(): boolean {
  */
 export function sumWordVectors(counts: Iterable<readonly [word: string, times: number]>): Float64Array {
   const sums = new Float64Array(SEMANTIC_DIMENSION);
-  if (given === undefined) return sums;
-  table ??= read(given);
+  if (tableFile === undefined) return sums;
+  table ??= parseTable(tableFile);
   for (const [word, times] of counts) {
-    const known = table.words.get(word);
-    if (known === undefined) continue;
-    for (let at = 0; at < SEMANTIC_DIMENSION; at += 1) {
-      sums[at] = (sums[at] ?? 0) + times * known.weight * (table.numbers[known.start + at] ?? 0);
+    const entry = table.words.get(word);
+    if (entry === undefined) continue;
+    for (let index = 0; index < SEMANTIC_DIMENSION; index += 1) {
+      sums[index] = (sums[index] ?? 0) + times * entry.weight * (table.numbers[entry.start + index] ?? 0);
     }
   }
   return sums;

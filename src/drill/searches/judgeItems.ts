@@ -14,27 +14,29 @@ function findDueWrite({ writes }: ItemRecord, dueBy: number): WriteRecord | unde
 }
 
 export function isExpected(item: ItemRecord, dueBy: number): boolean {
-  const due = findDueWrite(item, dueBy);
-  return due === undefined ? item.isInitial : !due.deletes;
+  const dueWrite = findDueWrite(item, dueBy);
+  return dueWrite === undefined ? item.isInitial : !dueWrite.deletes;
 }
 
 /**
  * How an answer at the time `at` contradicts the writes that were acknowledged by `dueBy`, if it does. Newer,
  * concurrent and unacknowledged writes are acceptable.
  */
-export function judgeItem(item: ItemRecord, shown: string | null, at: number, dueBy: number): Flaw | undefined {
-  const due = findDueWrite(item, dueBy);
+export function judgeItem(item: ItemRecord, shownVersion: string | null, at: number, dueBy: number): Flaw | undefined {
+  const dueWrite = findDueWrite(item, dueBy);
   const isAcceptable = ({ sentAt, acknowledgedAt }: WriteRecord): boolean =>
-    sentAt <= at && (due === undefined || acknowledgedAt === null || acknowledgedAt >= due.sentAt);
-  if (shown === null) {
-    const mayBeAbsent = (!due && !item.isInitial) || item.writes.some((write) => write.deletes && isAcceptable(write));
+    sentAt <= at && (dueWrite === undefined || acknowledgedAt === null || acknowledgedAt >= dueWrite.sentAt);
+  if (shownVersion === null) {
+    const mayBeAbsent =
+      (!dueWrite && !item.isInitial) || item.writes.some((write) => write.deletes && isAcceptable(write));
     return mayBeAbsent ? undefined : "missing";
   }
-  if (due === undefined) return undefined;
-  const source = item.writes.findLast(({ version }) => version === shown);
-  const isSuperseded = shown === INITIAL_VERSION || (source?.acknowledgedAt ?? due.sentAt) < due.sentAt;
+  if (dueWrite === undefined) return undefined;
+  const source = item.writes.findLast(({ version }) => version === shownVersion);
+  const isSuperseded =
+    shownVersion === INITIAL_VERSION || (source?.acknowledgedAt ?? dueWrite.sentAt) < dueWrite.sentAt;
   if (!isSuperseded) return undefined;
-  return due.deletes ? "deleted" : "outdated";
+  return dueWrite.deletes ? "deleted" : "outdated";
 }
 
 /** True if a write to the item was sent or acknowledged between `dueBy` and `at`, or was on its way throughout. */
@@ -44,10 +46,10 @@ export function isBeingWritten({ writes }: ItemRecord, at: number, dueBy: number
 
 export function doAnswersDiffer(items: readonly ItemRecord[], probe: ShardProbe, at: number, dueBy: number): boolean {
   if (probe.items.length === 0) return false;
-  const [first, ...others] = probe.replicas.filter(({ state }) => state === "answered");
+  const [firstReplica, ...otherReplicas] = probe.replicas.filter(({ state }) => state === "answered");
   return probe.items.some(
     (position, column) =>
-      others.some(({ versions }) => versions[column] !== first?.versions[column]) &&
+      otherReplicas.some(({ versions }) => versions[column] !== firstReplica?.versions[column]) &&
       !isBeingWritten(present(items[position], "a probed item"), at, dueBy),
   );
 }

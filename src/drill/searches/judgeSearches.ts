@@ -22,19 +22,19 @@ export function findShortestStretch(grace: Micros): Micros {
 
 /** Clears the stretches of fewer than `length` flags. */
 function dropBriefStretches(flags: readonly boolean[], length: number): readonly boolean[] {
-  const kept = [...flags];
+  const keptFlags = [...flags];
   let start = 0;
   for (let end = 0; end <= flags.length; end += 1) {
     if (flags[end]) continue;
-    if (end - start < length) kept.fill(false, start, end);
+    if (end - start < length) keptFlags.fill(false, start, end);
     start = end + 1;
   }
-  return kept;
+  return keptFlags;
 }
 
 /** The worst answer that a search can get combines the worst replica of each shard. */
 function combineWorstReplicas(answers: readonly WrongAnswer[]): readonly WrongAnswer[] {
-  return groupBy(answers, ({ shard }) => String(shard)).flatMap((copies) => pickWorst(copies) ?? []);
+  return groupBy(answers, ({ shard }) => String(shard)).flatMap((shardAnswers) => pickWorst(shardAnswers) ?? []);
 }
 
 /** The sides of a partition omit different shards, so only the omissions of one client add up. */
@@ -50,14 +50,14 @@ function splitByClient(
 
 /** An omission lacks many items, but must not hide damage that remains, or that reaches more than isolated clients. */
 function findWorstAnswer(
-  wrong: readonly (readonly WrongAnswer[])[],
+  wrongAnswersByProbe: readonly (readonly WrongAnswer[])[],
   { clients, isolatedClients }: SearchConditions,
   reachesOthers: boolean,
 ): readonly WrongAnswer[] {
-  const counted = reachesOthers ? clients.filter((client) => !isolatedClients.includes(client)) : clients;
-  const candidates = wrong.at(-1)?.some(({ isOmitted }) => !isOmitted)
-    ? wrong.map((answers) => answers.filter(({ isOmitted }) => !isOmitted))
-    : wrong.flatMap((answers) => splitByClient(answers, counted));
+  const countedClients = reachesOthers ? clients.filter((client) => !isolatedClients.includes(client)) : clients;
+  const candidates = wrongAnswersByProbe.at(-1)?.some(({ isOmitted }) => !isOmitted)
+    ? wrongAnswersByProbe.map((answers) => answers.filter(({ isOmitted }) => !isOmitted))
+    : wrongAnswersByProbe.flatMap((answers) => splitByClient(answers, countedClients));
   return pickLargest(candidates.map(combineWorstReplicas), countWrongItems) ?? [];
 }
 
@@ -71,19 +71,21 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
   const { grace, repairAt } = conditions;
   const keepLasting = (flags: readonly boolean[]): readonly boolean[] =>
     dropBriefStretches(flags, findShortestStretch(grace) / probeInterval);
-  const found = probes.map((probe) => listWrongAnswers(records, probe, grace));
-  const isWrong = keepLasting(found.map(({ length }) => length > 0));
-  const wrong = found.map((answers, index) => (isWrong[index] ? answers : []));
-  const reachesOthers = keepLasting(wrong.map((answers) => answers.some(({ from }) => servesOthers(from, conditions))));
-  const worst = findWorstAnswer(wrong, conditions, reachesOthers.includes(true));
-  const onlyIsolated = worst.length > 0 && !reachesOthers.includes(true);
+  const answersByProbe = probes.map((probe) => listWrongAnswers(records, probe, grace));
+  const isWrong = keepLasting(answersByProbe.map(({ length }) => length > 0));
+  const wrongAnswersByProbe = answersByProbe.map((answers, index) => (isWrong[index] ? answers : []));
+  const reachesOthers = keepLasting(
+    wrongAnswersByProbe.map((answers) => answers.some(({ from }) => servesOthers(from, conditions))),
+  );
+  const worstAnswers = findWorstAnswer(wrongAnswersByProbe, conditions, reachesOthers.includes(true));
+  const onlyIsolated = worstAnswers.length > 0 && !reachesOthers.includes(true);
   // The worst moment can come just after the repair, when it no longer shows the isolation.
   const worstPart = pickWorst(
-    onlyIsolated ? wrong.flat().filter(({ from }) => !servesOthers(from, conditions)) : worst,
+    onlyIsolated ? wrongAnswersByProbe.flat().filter(({ from }) => !servesOthers(from, conditions)) : worstAnswers,
   );
   // No single replica shows an omission, so its example is from its end, by when the clients have got such answers.
-  const shown = worstPart?.isOmitted
-    ? wrong.flat().findLast(({ isOmitted, shard }) => isOmitted && shard === worstPart.shard)
+  const shownAnswer = worstPart?.isOmitted
+    ? wrongAnswersByProbe.flat().findLast(({ isOmitted, shard }) => isOmitted && shard === worstPart.shard)
     : worstPart;
   const differs = keepLasting(probes.map((probe) => probe.at > repairAt && doReplicasDiffer(records, probe, grace)));
   const lastDiffering = probes[differs.lastIndexOf(true)];
@@ -92,10 +94,10 @@ export function judgeSearches(records: SearchRecords, conditions: SearchConditio
     ...judgeSearchOutage(searches, conditions),
     wrongSeconds: isWrong.at(-1) ? null : toSeconds(micros(isWrong.filter(Boolean).length * probeInterval)),
     agreementSeconds: differs.at(-1) ? null : toSeconds(micros(agreedAt - repairAt)),
-    worstAnswer: sumFlaws(worst, items.flat(), grace),
+    worstAnswer: sumFlaws(worstAnswers, items.flat(), grace),
     onlyIsolated,
     graceSeconds: toSeconds(grace),
-    spans: listMemberSpans(records, wrong, conditions),
-    ...(shown && { example: pickExample(shown, grace) }),
+    spans: listMemberSpans(records, wrongAnswersByProbe, conditions),
+    ...(shownAnswer && { example: pickExample(shownAnswer, grace) }),
   };
 }

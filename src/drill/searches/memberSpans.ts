@@ -22,10 +22,10 @@ export function servesOthers({ cutOffFrom }: Respondent, { clients, isolatedClie
 
 function readStates(
   { shards }: Probe,
-  wrong: readonly WrongAnswer[],
+  wrongAnswers: readonly WrongAnswer[],
   conditions: SearchConditions,
 ): ReadonlyMap<string, State> {
-  const states = new Map<string, State>(wrong.map(({ from }) => [from.member, "wrong"]));
+  const states = new Map<string, State>(wrongAnswers.map(({ from }) => [from.member, "wrong"]));
   for (const { replicas } of shards)
     for (const replica of replicas) {
       const { member, state: reaction } = replica;
@@ -35,32 +35,35 @@ function readStates(
   return states;
 }
 
-/** `wrong` has the wrong answers of each probe that count. */
+/** `wrongAnswersByProbe` has the wrong answers of each probe that count. */
 export function listMemberSpans(
   { items, probes, probeInterval }: SearchRecords,
-  wrong: readonly (readonly WrongAnswer[])[],
+  wrongAnswersByProbe: readonly (readonly WrongAnswer[])[],
   conditions: SearchConditions,
 ): readonly MemberSpan[] {
-  const states = probes.map((probe, index) => readStates(probe, wrong[index] ?? [], conditions));
+  const states = probes.map((probe, index) => readStates(probe, wrongAnswersByProbe[index] ?? [], conditions));
   const members = new Set<string>();
-  for (const now of states) for (const member of now.keys()) members.add(member);
+  for (const probeStates of states) for (const member of probeStates.keys()) members.add(member);
   const listSpans = (member: string): readonly MemberSpan[] => {
     const spans: OpenSpan[] = [];
     for (const [index, probe] of probes.entries()) {
       // A member without a replica has not been added yet, or its replicas have been replaced.
       const state = states[index]?.get(member) ?? "notAnswering";
-      const last = spans.at(-1);
-      const span: OpenSpan = last?.state === state ? last : { state, from: micros(probe.at - probeInterval / 2) };
-      if (span !== last) spans.push(span);
-      const answers = wrong[index]?.filter(({ from }) => from.member === member) ?? [];
+      const lastSpan = spans.at(-1);
+      const span: OpenSpan =
+        lastSpan?.state === state ? lastSpan : { state, from: micros(probe.at - probeInterval / 2) };
+      if (span !== lastSpan) spans.push(span);
+      const answers = wrongAnswersByProbe[index]?.filter(({ from }) => from.member === member) ?? [];
       if (countWrongItems(answers) > countWrongItems(span.worst?.answers ?? [])) span.worst = { answers, probe };
     }
     return spans.map(({ state, from, worst }, index) => {
       const isOfAllShards = worst?.answers.some(({ isOmitted }) => isOmitted);
-      const served = items.filter(
+      const servedItems = items.filter(
         (_, shard) =>
           isOfAllShards ||
-          worst?.probe.shards[shard]?.replicas.some((one) => one.member === member && one.state === "answered"),
+          worst?.probe.shards[shard]?.replicas.some(
+            (replica) => replica.member === member && replica.state === "answered",
+          ),
       );
       const to = spans[index + 1]?.from ?? null;
       return {
@@ -68,7 +71,7 @@ export function listMemberSpans(
         state,
         from,
         to,
-        ...(worst && { worstAnswer: sumFlaws(worst.answers, served.flat(), conditions.grace) }),
+        ...(worst && { worstAnswer: sumFlaws(worst.answers, servedItems.flat(), conditions.grace) }),
       };
     });
   };

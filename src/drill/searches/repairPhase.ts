@@ -15,7 +15,7 @@ export function chooseRepairDelay({ run, config }: ScriptedRun, endsAt: Micros):
   if (!antiEntropy || interval <= chooseGrace(config) || interval > MAX_AWAITED_RECOVERY) return ZERO;
   const wrap = (time: number): number => ((time % interval) + interval) % interval;
   const timers = [...run.replicas.values()].flatMap((replica) => (replica.role === "peer" ? [replica.compareAt] : []));
-  const pauseAt = pickLargest(timers, (at) => Math.min(...timers.map((next) => wrap(next - at) || interval)));
+  const pauseAt = pickLargest(timers, (at) => Math.min(...timers.map((timer) => wrap(timer - at) || interval)));
   if (pauseAt === undefined || timers.length === 1) return ZERO;
   // At whole rates the clients' turns repeat after this time, so the fault still meets the same requests.
   const cycle = seconds(config.workload.clients);

@@ -120,8 +120,8 @@ function describeWrongAnswers(
   if (causes.wrong === undefined || example === undefined)
     return "the replicas gave different answers, because only some had writes that were unacknowledged or later lost";
   if (causes.wrong === "omittedShard") {
-    const rest = causes.ending === "shardReturned" ? "" : "; afterwards, some replicas lacked writes";
-    return `after ${toSeconds(shards?.omitAfter ?? ZERO)} s without a reachable replica of shard ${shardName(example.shard)}, searches left that shard out and reported no error${rest}`;
+    const endingNote = causes.ending === "shardReturned" ? "" : "; afterwards, some replicas lacked writes";
+    return `after ${toSeconds(shards?.omitAfter ?? ZERO)} s without a reachable replica of shard ${shardName(example.shard)}, searches left that shard out and reported no error${endingNote}`;
   }
   const hasLostData = initialItems.lost > 0 && causes.wrong !== "emptyDisk";
   const clause = hasLostData ? "lost its data, and answered searches without it" : WRONG_ANSWER_CLAUSES[causes.wrong];

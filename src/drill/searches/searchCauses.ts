@@ -33,14 +33,14 @@ function explainFailure(
 ): SearchOutageCause {
   // The middle of the first attempt, as far as that falls within the fault.
   const end = Math.min(endedAt, startedAt + conditions.clientTimeout, Math.max(startedAt, conditions.repairAt));
-  const middle = (startedAt + end) / 2;
-  const shards = records.probes.find(({ at }) => at >= middle - records.probeInterval / 2)?.shards ?? [];
-  const gap = explainGap(cluster, shards, client);
-  if (gap !== undefined) return gap;
-  const isStarting = (one: ReplicaProbe): boolean => isReached(one, client) && one.state === "notAnswering";
+  const midpoint = (startedAt + end) / 2;
+  const shards = records.probes.find(({ at }) => at >= midpoint - records.probeInterval / 2)?.shards ?? [];
+  const gapCause = explainGap(cluster, shards, client);
+  if (gapCause !== undefined) return gapCause;
+  const isStarting = (probe: ReplicaProbe): boolean => isReached(probe, client) && probe.state === "notAnswering";
   if (metadataOf(cluster)?.neededToStart && shards.some(({ replicas }) => replicas.some(isStarting)))
     return "startingReplica";
-  if (shards.every(({ replicas }) => replicas.every((one) => isReached(one, client)))) return "slowAnswers";
+  if (shards.every(({ replicas }) => replicas.every((replica) => isReached(replica, client)))) return "slowAnswers";
   const isSticky = cluster.controller?.client === "sticky" && onlyLeaderAnswers(cluster.readPolicy);
   return isSticky ? "stuckConnection" : "silentReplica";
 }
@@ -50,8 +50,8 @@ function explainOutage(run: JudgedRun): SearchOutageCause | undefined {
   const { records, conditions, verdict } = run;
   const failures = listWorstFailures(records.searches, conditions);
   const end = verdict.recovery === "never" ? Number.POSITIVE_INFINITY : conditions.repairAt - records.probeInterval;
-  const last = verdict.recovery === "alone" ? undefined : failures.findLast(({ startedAt }) => startedAt < end);
-  const causes = (last ? [last] : failures).map((search) => explainFailure(run, search));
+  const lastFailure = verdict.recovery === "alone" ? undefined : failures.findLast(({ startedAt }) => startedAt < end);
+  const causes = (lastFailure ? [lastFailure] : failures).map((search) => explainFailure(run, search));
   return pickLargest(groupBy(causes, String), ({ length }) => length)?.[0];
 }
 
@@ -61,37 +61,42 @@ function explainWrongAnswer(
 ): WrongAnswerCause {
   const { at, shard, replica, member, isOmitted } = example;
   if (isOmitted) return "omittedShard";
-  const own = records.events.filter((event) => event.shard === shard && event.replica === replica && event.at <= at);
-  if (own.some(({ kind }) => kind === "emptyDisk")) return "emptyDisk";
+  const replicaEvents = records.events.filter(
+    (event) => event.shard === shard && event.replica === replica && event.at <= at,
+  );
+  if (replicaEvents.some(({ kind }) => kind === "emptyDisk")) return "emptyDisk";
   // The worst answer often comes just after the repair, when the cause has gone.
-  const since = verdict.spans.findLast((span) => span.member === member && span.from <= at)?.from ?? at;
-  const first = records.probes
-    .find((probe) => probe.at >= since)
-    ?.shards[shard]?.replicas.find((one) => one.replica === replica);
-  if (first !== undefined && !servesOthers(first, conditions)) return "cutOff";
-  return first?.leadership ?? "missedWrites";
+  const wrongSince = verdict.spans.findLast((span) => span.member === member && span.from <= at)?.from ?? at;
+  const firstProbe = records.probes
+    .find((probe) => probe.at >= wrongSince)
+    ?.shards[shard]?.replicas.find((candidate) => candidate.replica === replica);
+  if (firstProbe !== undefined && !servesOthers(firstProbe, conditions)) return "cutOff";
+  return firstProbe?.leadership ?? "missedWrites";
 }
 
-function explainLastingDamage({ cluster, verdict }: JudgedRun, wrong: WrongAnswerCause | undefined): SearchEnding {
+function explainLastingDamage({ cluster, verdict }: JudgedRun, wrongCause: WrongAnswerCause | undefined): SearchEnding {
   if (verdict.agreementSeconds !== null) return "allCopiesGone";
   const { antiEntropy, hintedHandoff } = leaderlessConfigOf(cluster);
   if (hasLeader(cluster) || antiEntropy) return "repairTooSlow";
-  return hintedHandoff && wrong !== "emptyDisk" ? "hintsLost" : "repairOff";
+  return hintedHandoff && wrongCause !== "emptyDisk" ? "hintsLost" : "repairOff";
 }
 
-function explainEnding(run: JudgedRun, wrong: WrongAnswerCause | undefined): SearchEnding | undefined {
+function explainEnding(run: JudgedRun, wrongCause: WrongAnswerCause | undefined): SearchEnding | undefined {
   const { cluster, records, conditions, verdict } = run;
   const { wrongSeconds, agreementSeconds, spans } = verdict;
-  if (wrongSeconds === null || agreementSeconds === null) return explainLastingDamage(run, wrong);
+  if (wrongSeconds === null || agreementSeconds === null) return explainLastingDamage(run, wrongCause);
   if (wrongSeconds + agreementSeconds === 0) return undefined;
-  if (wrong === "omittedShard" && agreementSeconds === 0) return "shardReturned";
+  if (wrongCause === "omittedShard" && agreementSeconds === 0) return "shardReturned";
   const end = Math.max(
     agreementSeconds > 0 ? conditions.repairAt + seconds(agreementSeconds) : 0,
     ...spans.map(({ state, to }) => (state === "wrong" ? (to ?? 0) : 0)),
   );
   if (hasLeader(cluster)) {
-    const before = records.probes.findLast(({ at }) => at < end)?.shards.flatMap(({ replicas }) => replicas) ?? [];
-    return before.some((one) => one.leadership === "formerLeader" && one.state === "answered") ? "demotion" : "log";
+    const probesBeforeEnd =
+      records.probes.findLast(({ at }) => at < end)?.shards.flatMap(({ replicas }) => replicas) ?? [];
+    return probesBeforeEnd.some((probe) => probe.leadership === "formerLeader" && probe.state === "answered")
+      ? "demotion"
+      : "log";
   }
   // A new write to the last differing item can hide the difference for as long as the grace.
   const isNear = (at: number): boolean => at >= end - records.probeInterval && at <= end + conditions.grace;
@@ -101,7 +106,7 @@ function explainEnding(run: JudgedRun, wrong: WrongAnswerCause | undefined): Sea
 
 export function findSearchCauses(run: JudgedRun): SearchCauses {
   const { example } = run.verdict;
-  const [outage, wrong] = [explainOutage(run), example && explainWrongAnswer(run, example)];
-  const ending = explainEnding(run, wrong);
-  return { ...(outage && { outage }), ...(wrong && { wrong }), ...(ending && { ending }) };
+  const [outage, wrongCause] = [explainOutage(run), example && explainWrongAnswer(run, example)];
+  const ending = explainEnding(run, wrongCause);
+  return { ...(outage && { outage }), ...(wrongCause && { wrong: wrongCause }), ...(ending && { ending }) };
 }

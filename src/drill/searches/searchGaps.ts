@@ -33,13 +33,13 @@ export function explainGap(
   shards: readonly ShardProbe[],
   client: string,
 ): SearchOutageCause | undefined {
-  const gap = shards.find(
-    ({ replicas }) => !replicas.some((one) => isReached(one, client) && one.state === "answered"),
+  const unansweredShard = shards.find(
+    ({ replicas }) => !replicas.some((replica) => isReached(replica, client) && replica.state === "answered"),
   );
-  if (gap === undefined) return undefined;
+  if (unansweredShard === undefined) return undefined;
   const { readPolicy, readQuorum, replicaCount } = cluster;
-  const running = gap.replicas.filter((one) => isReached(one, client)).length;
-  if (!hasLeader(cluster) || replicaCount === 1 || running < (readPolicy === "quorum" ? readQuorum : 1))
+  const reachedCount = unansweredShard.replicas.filter((replica) => isReached(replica, client)).length;
+  if (!hasLeader(cluster) || replicaCount === 1 || reachedCount < (readPolicy === "quorum" ? readQuorum : 1))
     return "tooFewReplicas";
   const needsLeader = onlyLeaderAnswers(readPolicy) || readPolicy === "quorum" || readPolicy === "bounded";
   return needsLeader ? "noLeader" : "noneInSync";
@@ -49,10 +49,12 @@ function listGaps(cluster: ClusterConfig, { probes, probeInterval }: SearchRecor
   const gaps: Gap[] = [];
   for (const { at, shards } of probes) {
     // A search that leaves out a shard is wrong, but does not fail.
-    const needed = shards.filter(({ omittedBy = [] }) => omittedBy.every((one) => one.cutOffFrom.includes(client)));
-    const [cause, last] = [explainGap(cluster, needed, client), gaps.at(-1)];
+    const neededShards = shards.filter(({ omittedBy = [] }) =>
+      omittedBy.every((respondent) => respondent.cutOffFrom.includes(client)),
+    );
+    const [cause, lastGap] = [explainGap(cluster, neededShards, client), gaps.at(-1)];
     if (cause === undefined) continue;
-    if (last?.to === at - probeInterval) last.to = at;
+    if (lastGap?.to === at - probeInterval) lastGap.to = at;
     else gaps.push({ from: at, to: at, cause });
   }
   return gaps.filter(
@@ -72,13 +74,13 @@ export function findHiddenOutage(
   const { clients, isolatedClients } = conditions;
   const outages = clients.flatMap((client) => {
     if (isolatedClients.includes(client)) return [];
-    const own = records.searches.filter((search) => search.client === client);
+    const clientSearches = records.searches.filter((search) => search.client === client);
     const gaps = listGaps(cluster, records, client).filter(
       ({ from, to, cause }) =>
-        !own.some((one) =>
-          hasFailed(one, conditions)
-            ? one.startedAt <= to && one.endedAt >= from
-            : cause !== "tooFewReplicas" && one.startedAt >= from && one.endedAt <= to,
+        !clientSearches.some((search) =>
+          hasFailed(search, conditions)
+            ? search.startedAt <= to && search.endedAt >= from
+            : cause !== "tooFewReplicas" && search.startedAt >= from && search.endedAt <= to,
         ),
     );
     const length = gaps.reduce((sum, { from, to }) => sum + to - from + records.probeInterval, 0);

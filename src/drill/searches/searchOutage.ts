@@ -25,35 +25,39 @@ function wasOpenAt({ startedAt, endedAt }: SearchRecord, at: number): boolean {
 
 /** The searches of each client that counts, in the order of sending. */
 function groupByClient(searches: Searches, { isolatedClients }: SearchConditions): readonly Searches[] {
-  const counted = searches.filter(({ client }) => !isolatedClients.includes(client));
+  const countedSearches = searches.filter(({ client }) => !isolatedClients.includes(client));
   return groupBy(
-    counted.sort((a, b) => a.startedAt - b.startedAt),
+    countedSearches.sort((a, b) => a.startedAt - b.startedAt),
     ({ client }) => client,
   );
 }
 
 /** The failed searches of the client that has the most. */
 export function listWorstFailures(searches: Searches, conditions: SearchConditions): Searches {
-  const failures = groupByClient(searches, conditions).map((own) => {
+  const failures = groupByClient(searches, conditions).map((history) => {
     // A longer fault would also have failed the searches that a long timeout kept waiting for the repair.
-    const isStopped = wasStoppedUntilRepair(own, conditions);
-    return own.filter((one) => hasFailed(one, conditions) || (isStopped && wasOpenAt(one, conditions.repairAt)));
+    const isStopped = wasStoppedUntilRepair(history, conditions);
+    return history.filter(
+      (search) => hasFailed(search, conditions) || (isStopped && wasOpenAt(search, conditions.repairAt)),
+    );
   });
   return pickLargest(failures, ({ length }) => length) ?? [];
 }
 
 /** True if the newest search of some client has failed. */
 export function areSearchesFailing(searches: Searches, conditions: SearchConditions): boolean {
-  return groupByClient(searches, conditions).some((own) => own.slice(-1).some((one) => hasFailed(one, conditions)));
+  return groupByClient(searches, conditions).some((history) =>
+    history.slice(-1).some((search) => hasFailed(search, conditions)),
+  );
 }
 
-function wasStoppedUntilRepair(own: Searches, conditions: SearchConditions): boolean {
+function wasStoppedUntilRepair(history: Searches, conditions: SearchConditions): boolean {
   const { repairAt, faultLength, searchInterval } = conditions;
   if (faultLength === undefined) return false;
   const length = Math.min(faultLength, Math.max(STOPPED_SHARE * faultLength, MIN_STOPPED_SEARCHES * searchInterval));
-  const last = own.filter(({ startedAt, endedAt }) => startedAt < repairAt && endedAt >= repairAt - length);
-  if (last.some((one) => one.endedAt <= repairAt && !hasFailed(one, conditions))) return false;
-  return last.some((one) => hasFailed(one, conditions) || wasOpenAt(one, repairAt - length / 2));
+  const lastSearches = history.filter(({ startedAt, endedAt }) => startedAt < repairAt && endedAt >= repairAt - length);
+  if (lastSearches.some((search) => search.endedAt <= repairAt && !hasFailed(search, conditions))) return false;
+  return lastSearches.some((search) => hasFailed(search, conditions) || wasOpenAt(search, repairAt - length / 2));
 }
 
 export function judgeSearchOutage(
@@ -64,6 +68,8 @@ export function judgeSearchOutage(
     (listWorstFailures(searches, conditions).length * toSeconds(conditions.searchInterval)).toFixed(3),
   );
   if (areSearchesFailing(searches, conditions)) return { outageSeconds, recovery: "never" };
-  const neededRepair = groupByClient(searches, conditions).some((own) => wasStoppedUntilRepair(own, conditions));
-  return { outageSeconds, recovery: neededRepair ? "afterRepair" : "alone" };
+  const didNeedRepair = groupByClient(searches, conditions).some((history) =>
+    wasStoppedUntilRepair(history, conditions),
+  );
+  return { outageSeconds, recovery: didNeedRepair ? "afterRepair" : "alone" };
 }

@@ -127,11 +127,11 @@ function describeWrongAnswers({
     };
   }
   const { spans, faultAt, endsAt } = worst.searches;
-  const since = spans.reduce(
-    (first, { state, from, to }) => (state === "wrong" && to === null ? earlier(first, from) : first),
+  const wrongSince = spans.reduce(
+    (earliest, { state, from, to }) => (state === "wrong" && to === null ? earlier(earliest, from) : earliest),
     endsAt,
   );
-  const value = `From ${formatNumber(toSeconds(between(faultAt, since)))} s on`;
+  const value = `From ${formatNumber(toSeconds(between(faultAt, wrongSince)))} s on`;
   return { value, remark: Number.isFinite(wrongSeconds.min) ? "in some runs" : remark, tone: "loss" };
 }
 
@@ -191,18 +191,18 @@ export function listSearchClauses({
   onlyRealDiffer,
   onlyIsolated,
 }: TrialSearches): readonly string[] {
-  const ending = {
+  const durationText = {
     alone: `for ${formatNumber(outageSeconds)} s`,
     afterRepair: "until the fault ends",
     never: "without end",
   }[recovery];
-  const whose = onlyIsolated ? "an isolated replica’s answers" : "some answers";
+  const subject = onlyIsolated ? "an isolated replica’s answers" : "some answers";
   return [
-    outageSeconds === 0 ? "no search fails" : `searches fail ${ending}`,
+    outageSeconds === 0 ? "no search fails" : `searches fail ${durationText}`,
     ...(wrongSeconds === 0
       ? []
       : [
-          `${whose} ${wrongSeconds === null ? "stay wrong" : `are wrong for ${wrongUntilRepair ? "as long as the fault lasts" : `${formatNumber(wrongSeconds)} s`}`}`,
+          `${subject} ${wrongSeconds === null ? "stay wrong" : `are wrong for ${wrongUntilRepair ? "as long as the fault lasts" : `${formatNumber(wrongSeconds)} s`}`}`,
         ]),
     ...(agreementSeconds === null && wrongSeconds !== null && !onlyRealDiffer
       ? ["the replicas never agree again"]

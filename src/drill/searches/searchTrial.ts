@@ -57,9 +57,9 @@ export class SearchTrial {
     let restarts = countRestarts(script);
     script.repeat(after(script.now, micros(PROBE_INTERVAL / 2)), PROBE_INTERVAL, () => {
       this.#meter.probe();
-      const before = restarts;
+      const previousRestarts = restarts;
       restarts = countRestarts(script);
-      if (restarts > before) this.#restartedAt = micros(script.now - PROBE_INTERVAL / 2);
+      if (restarts > previousRestarts) this.#restartedAt = micros(script.now - PROBE_INTERVAL / 2);
     });
   }
 
@@ -78,22 +78,22 @@ export class SearchTrial {
       isolatedClients,
     };
     this.#awaitOutcome(conditions);
-    const all = this.#meter.read();
-    const records = { ...all, searches: all.searches.slice(0, this.#countedSearches) };
+    const allRecords = this.#meter.read();
+    const records = { ...allRecords, searches: allRecords.searches.slice(0, this.#countedSearches) };
     const verdict = judgeSearches(records, conditions);
     const run = { cluster, records, conditions, verdict };
     const causes = findSearchCauses(run);
     const wrongUntilRepair = findWrongUntilRepair(run);
-    const hidden = findHiddenOutage(cluster, all, conditions) ?? this.#findUnprobedRestart(verdict);
+    const hiddenOutage = findHiddenOutage(cluster, allRecords, conditions) ?? this.#findUnprobedRestart(verdict);
     return {
       ...verdict,
       causes,
-      ...(hidden &&
-        hidden.seconds > verdict.outageSeconds &&
+      ...(hiddenOutage &&
+        hiddenOutage.seconds > verdict.outageSeconds &&
         verdict.recovery === "alone" && {
-          outageSeconds: hidden.seconds,
+          outageSeconds: hiddenOutage.seconds,
           isOutageProbed: true,
-          causes: { ...causes, outage: hidden.cause },
+          causes: { ...causes, outage: hiddenOutage.cause },
         }),
       ...(wrongUntilRepair && { wrongUntilRepair }),
       faultAt: this.#faultAt,
@@ -125,19 +125,19 @@ export class SearchTrial {
     const { grace, repairAt } = conditions;
     const records = this.#meter.read();
     if (!areSearchesFailing(records.searches, conditions)) this.#countedSearches ??= records.searches.length;
-    const last = records.probes.at(-1);
-    if (last === undefined || last.at < repairAt + grace || this.#countedSearches === undefined) return true;
-    if (countAnswers(last).some((count, shard) => count < (this.#usualAnswers[shard] ?? 0))) return true;
-    const isSettled = last.at >= settledAt;
+    const lastProbe = records.probes.at(-1);
+    if (lastProbe === undefined || lastProbe.at < repairAt + grace || this.#countedSearches === undefined) return true;
+    if (countAnswers(lastProbe).some((count, shard) => count < (this.#usualAnswers[shard] ?? 0))) return true;
+    const isSettled = lastProbe.at >= settledAt;
     // If tombstones expire while requests are in flight, even the last delete can be undone on all replicas alike.
     if (!isSettled && leaderlessConfigOf(this.#script.config.cluster).tombstoneGrace < conditions.clientTimeout)
       return true;
-    if (doReplicasDiffer(records, last, grace)) {
+    if (doReplicasDiffer(records, lastProbe, grace)) {
       const wasRepairing = this.#wasRepairing;
       this.#wasRepairing = this.#meter.mayRepairItself();
       return !isSettled || wasRepairing || this.#wasRepairing;
     }
     // If all replicas give the same wrong answer, none can repair another.
-    return !isSettled && listWrongAnswers(records, last, grace).length > 0;
+    return !isSettled && listWrongAnswers(records, lastProbe, grace).length > 0;
   }
 }

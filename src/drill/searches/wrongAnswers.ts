@@ -36,9 +36,9 @@ export function listWrongAnswers(
   for (const [shard, probe] of shards.entries()) {
     for (const from of probe.replicas) {
       let flaws: Record<Flaw, ItemRecord[]> | undefined;
-      from.versions.forEach((shown, column) => {
+      from.versions.forEach((shownVersion, column) => {
         const item = present(items[shard]?.[probe.items[column] ?? -1], "a probed item");
-        const flaw = judgeItem(item, shown, at, at - grace);
+        const flaw = judgeItem(item, shownVersion, at, at - grace);
         if (flaw === undefined) return;
         flaws ??= { missing: [], deleted: [], outdated: [] };
         flaws[flaw].push(item);
@@ -68,10 +68,11 @@ export function countWrongItems(answers: readonly WrongAnswer[]): number {
 
 /** `answers` come from one probe and from different shards. `items` are the items that were searched. */
 export function sumFlaws(answers: readonly WrongAnswer[], items: readonly ItemRecord[], grace: Micros): AnswerFlaws {
-  const [first] = answers;
-  const sum = (flaw: Flaw): number => answers.reduce((total, answer) => total + answer[flaw].length, 0);
-  const expected = first === undefined ? 0 : items.filter((item) => isExpected(item, first.at - grace)).length;
-  return { missing: sum("missing"), deleted: sum("deleted"), outdated: sum("outdated"), expected };
+  const [firstAnswer] = answers;
+  const countFlaws = (flaw: Flaw): number => answers.reduce((total, answer) => total + answer[flaw].length, 0);
+  const expected =
+    firstAnswer === undefined ? 0 : items.filter((item) => isExpected(item, firstAnswer.at - grace)).length;
+  return { missing: countFlaws("missing"), deleted: countFlaws("deleted"), outdated: countFlaws("outdated"), expected };
 }
 
 /** Prefers an item whose right state is beyond doubt: none of its writes is recent, lost or unacknowledged. */
@@ -81,7 +82,10 @@ export function pickExample(answer: WrongAnswer, grace: Micros): WrongAnswerExam
   const isPlain = (item: ItemRecord): boolean =>
     !isBeingWritten(item, at, at - grace) &&
     item.writes.every((write) => write.acknowledgedAt !== null && !write.isLost);
-  const { item, flaw } = present(candidates.find((one) => isPlain(one.item)) ?? candidates[0], "a wrong item");
+  const { item, flaw } = present(
+    candidates.find((candidate) => isPlain(candidate.item)) ?? candidates[0],
+    "a wrong item",
+  );
   return {
     at,
     shard,

@@ -17,7 +17,7 @@ export function findWrongUntilRepair({ cluster, records, conditions, verdict }: 
     !verdict.spans.some(({ state, from, to }) => state === "wrong" && from <= probe.at && probe.at < (to ?? Infinity))
   )
     return undefined;
-  const wrong = listWrongAnswers(records, probe, conditions.grace);
+  const wrongAnswers = listWrongAnswers(records, probe, conditions.grace);
   const { antiEntropy, antiEntropyInterval } = leaderlessConfigOf(cluster);
   const copiesData = hasLeader(cluster) || (antiEntropy && antiEntropyInterval <= MAX_AWAITED_RECOVERY);
   const hasSource = ({ shard, from }: WrongAnswer): boolean =>
@@ -26,9 +26,9 @@ export function findWrongUntilRepair({ cluster, records, conditions, verdict }: 
         state === "answered" &&
         leadership === undefined &&
         deepEqual(cutOffFrom, from.cutOffFrom) &&
-        !wrong.some((other) => other.shard === shard && other.from.replica === replica),
+        !wrongAnswers.some((answer) => answer.shard === shard && answer.from.replica === replica),
     );
-  const lasting = wrong.filter((answer) => answer.isOmitted || !copiesData || !hasSource(answer));
-  if (lasting.length === 0) return undefined;
-  return lasting.some(({ from }) => servesOthers(from, conditions)) ? "any" : "isolated";
+  const lastingAnswers = wrongAnswers.filter((answer) => answer.isOmitted || !copiesData || !hasSource(answer));
+  if (lastingAnswers.length === 0) return undefined;
+  return lastingAnswers.some(({ from }) => servesOthers(from, conditions)) ? "any" : "isolated";
 }

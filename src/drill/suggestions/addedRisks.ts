@@ -21,7 +21,9 @@ function inAnyFailure(
 }
 
 function worsens(aspect: Aspect, original: DrillColumn, changed: DrillColumn, failure: FailureId): boolean {
-  return compareCells(original, changed, failure).some((one) => one.aspect === aspect && one.gain < 0);
+  return compareCells(original, changed, failure).some(
+    (difference) => difference.aspect === aspect && difference.gain < 0,
+  );
 }
 
 /** In the runs, by the settings, or on real servers. */
@@ -42,9 +44,9 @@ export function losesMoreData(suggestion: Suggestion): boolean {
 /** True even if no run lost anything. */
 export function canLoseMoreData(suggestion: Suggestion): boolean {
   const { original, own } = suggestion;
-  const [before, after] = [readConfig(original).cluster, readConfig(own).cluster];
+  const [originalCluster, changedCluster] = [readConfig(original).cluster, readConfig(own).cluster];
   return (
-    HAZARDS.some((hazard) => mayLoseWrites(after, hazard) && !mayLoseWrites(before, hazard)) ||
+    HAZARDS.some((hazard) => mayLoseWrites(changedCluster, hazard) && !mayLoseWrites(originalCluster, hazard)) ||
     losesMoreData(suggestion) ||
     inAnyFailure(
       suggestion,

@@ -14,6 +14,6 @@ export function applyChange(
     settings.some(({ key }) => key.startsWith("workload.")) ? withWorkloadSection(file) : file,
     settings,
   );
-  const checked = changed.ok ? checkSetup(changed.value) : changed;
-  return checked.ok ? checked.value : undefined;
+  const checkResult = changed.ok ? checkSetup(changed.value) : changed;
+  return checkResult.ok ? checkResult.value : undefined;
 }

@@ -12,11 +12,11 @@ import { configWithoutVectors, presetOfSetup, readEnteredSettings } from "../set
 import type { ProposedChange } from "./suggestionTypes.ts";
 
 function readValues({ groups }: SettingTable, setup: ClusterSetup): SettingValues {
-  const [config, entered] = [configWithoutVectors(setup), readEnteredSettings(setup)];
+  const [config, enteredValues] = [configWithoutVectors(setup), readEnteredSettings(setup)];
   return Object.fromEntries(
     groups.flatMap((group) => {
-      const reading = readGroup(group, config, entered);
-      return reading && "values" in reading ? Object.entries(reading.values) : [];
+      const groupReading = readGroup(group, config, enteredValues);
+      return groupReading && "values" in groupReading ? Object.entries(groupReading.values) : [];
     }),
   );
 }
@@ -28,15 +28,15 @@ export function listCaveats(
 ): readonly Caveat[] {
   const table = presetOfSetup(setup)?.database.settings;
   if (table === undefined) return [];
-  const [before, after] = [readValues(table, setup), readValues(table, changed)];
-  const assigned = listRows(...table.groups).filter(({ name, options }) =>
+  const [originalValues, changedValues] = [readValues(table, setup), readValues(table, changed)];
+  const assignedRows = listRows(...table.groups).filter(({ name, options }) =>
     settings.some(({ key }) => findRow(table, key)?.name === name || options.some((path) => path === key)),
   );
-  const found = assigned.flatMap(({ name, caveats = [] }) => {
-    const value = after[name];
+  const allCaveats = assignedRows.flatMap(({ name, caveats = [] }) => {
+    const value = changedValues[name];
     // No value of the setting describes this cluster, so only the caveats for every value are certain.
     if (value === undefined) return caveats.filter(({ appliesTo }) => appliesTo === undefined);
-    return value === before[name] ? [] : caveats.filter(({ appliesTo }) => appliesTo?.(value) ?? true);
+    return value === originalValues[name] ? [] : caveats.filter(({ appliesTo }) => appliesTo?.(value) ?? true);
   });
-  return [...new Set(found)].map(({ text, source }) => ({ text, source }));
+  return [...new Set(allCaveats)].map(({ text, source }) => ({ text, source }));
 }

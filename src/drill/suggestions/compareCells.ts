@@ -57,19 +57,26 @@ function losesEverything(result: CellResult | undefined): boolean {
 
 function measureOutageGain(before: CellResult | undefined, after: CellResult): number {
   if (!before?.hasOutage && !after.hasOutage) return 0;
-  const compare = (read: (result: CellResult) => number, least: number, share?: number): number => {
-    const [from = 0, to = 0] = [before, after].map((result) => result && read(result));
-    return measureGain(from, to, least, share);
+  const compare = (getValue: (result: CellResult) => number, minDifference: number, minShare?: number): number => {
+    const [from = 0, to = 0] = [before, after].map((result) => result && getValue(result));
+    return measureGain(from, to, minDifference, minShare);
   };
   const longest = ({ writeOutageSeconds }: CellResult): number => writeOutageSeconds.max;
-  const middle = ({ writeOutageSeconds: { min, max } }: CellResult): number => (min + max) / 2;
-  const blocked = ({ slowest }: CellResult): number =>
+  const midpointOf = ({ writeOutageSeconds: { min, max } }: CellResult): number => (min + max) / 2;
+  const blockedSeconds = ({ slowest }: CellResult): number =>
     (slowest.outage?.phases ?? [])
       .filter(({ kind }) => kind === "nextWrite")
-      .reduce((rest, { from, to }) => rest - toSeconds(between(from, to)), slowest.figures.writeOutageSeconds);
+      .reduce(
+        (remaining, { from, to }) => remaining - toSeconds(between(from, to)),
+        slowest.figures.writeOutageSeconds,
+      );
   return (
-    confirmGain([longest, middle].map((read) => compare(read, NOTABLE_OUTAGE_SECONDS))) ||
-    confirmGain([longest, middle, blocked].map((read) => compare(read, SHORT_OUTAGE.seconds, SHORT_OUTAGE.share)))
+    confirmGain([longest, midpointOf].map((getValue) => compare(getValue, NOTABLE_OUTAGE_SECONDS))) ||
+    confirmGain(
+      [longest, midpointOf, blockedSeconds].map((getValue) =>
+        compare(getValue, SHORT_OUTAGE.seconds, SHORT_OUTAGE.share),
+      ),
+    )
   );
 }
 
@@ -79,7 +86,7 @@ export function compareCells(original: DrillColumn, changed: DrillColumn, failur
   if (after === undefined) return [];
   const { recovery = "alone", isFinished = true } = before ?? {};
   const guarantee = Number(isSafe(changed, failure)) - Number(before === undefined || isSafe(original, failure));
-  const lost = (result?: CellResult): number => (result ? result.lostWrites.max + result.lostItems.max : 0);
+  const countLost = (result?: CellResult): number => (result ? result.lostWrites.max + result.lostItems.max : 0);
   const latency = (result?: CellResult): number => result?.worst.baseline?.writeLatencyMs ?? 0;
   const writes: Gains<WriteAspect> = {
     loss:
@@ -87,7 +94,7 @@ export function compareCells(original: DrillColumn, changed: DrillColumn, failur
       losesEverything(after) &&
       Boolean(before?.lostItems.max) === Boolean(after.lostItems.max)
         ? 0
-        : measureGain(lost(before), lost(after), guarantee === 0 ? NOTABLE_WRITES : 1),
+        : measureGain(countLost(before), countLost(after), guarantee === 0 ? NOTABLE_WRITES : 1),
     guarantee,
     recovery: measureRecoveryGain(recovery, after.recovery),
     // An outage that waits for the repair lasts as long as the drill chooses.

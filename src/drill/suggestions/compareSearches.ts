@@ -38,10 +38,10 @@ function compareDurations({ before, after }: CellPair, figure: Duration, noiseSe
   const from: Range = before?.searches[figure] ?? { min: 0, max: 0 };
   const to = after.searches[figure];
   if (!Number.isFinite(from.max + to.max)) return 0;
-  const least = Math.max(NOTABLE_SECONDS, noiseSeconds);
+  const minDifference = Math.max(NOTABLE_SECONDS, noiseSeconds);
   return confirmGain([
-    measureGain(from.max, to.max, least, NOTABLE_SHARE),
-    measureGain((from.min + from.max) / 2, (to.min + to.max) / 2, least, NOTABLE_SHARE),
+    measureGain(from.max, to.max, minDifference, NOTABLE_SHARE),
+    measureGain((from.min + from.max) / 2, (to.min + to.max) / 2, minDifference, NOTABLE_SHARE),
   ]);
 }
 
@@ -67,8 +67,8 @@ function repairAlike({ original, changed }: CellPair): boolean {
 
 function measureDamageGain(pair: CellPair): number {
   const gain = measureGain(rankDamage(pair.before), rankDamage(pair.after), 1);
-  const worse = gain > 0 ? pair.before : pair.after;
-  const { missing = 0, deleted = 0, outdated = 0 } = worse?.searches.worst.searches.worstAnswer ?? {};
+  const worseResult = gain > 0 ? pair.before : pair.after;
+  const { missing = 0, deleted = 0, outdated = 0 } = worseResult?.searches.worst.searches.worstAnswer ?? {};
   return repairAlike(pair) && missing + deleted + outdated < NOTABLE_WRITES ? 0 : gain;
 }
 
@@ -98,11 +98,13 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
   );
   // The wait for a repair timer is anything up to its interval.
   const timerSeconds = repairAlike(pair) ? Math.min(readRepairSeconds(original), readRepairSeconds(changed)) : 0;
-  const keep = createEvidenceFilter(pair, writes);
+  const filterByEvidence = createEvidenceFilter(pair, writes);
   // Wrong answers that wait for the repair last as long as the drill chooses.
   const waitsForRepair = [before, after].some((result) => result?.searches.wrongUntilRepair !== undefined);
-  const wrongAnswers = waitsForRepair ? 0 : keep("wrongAnswers", compareDurations(pair, "wrongSeconds", timerSeconds));
-  const agreement = keep("agreement", compareDurations(pair, "agreementSeconds", timerSeconds));
+  const wrongAnswers = waitsForRepair
+    ? 0
+    : filterByEvidence("wrongAnswers", compareDurations(pair, "wrongSeconds", timerSeconds));
+  const agreement = filterByEvidence("agreement", compareDurations(pair, "agreementSeconds", timerSeconds));
   const recovery = measureRecoveryGain(before?.searches.recovery, after.searches.recovery);
   // The same holds for an outage.
   const endsAlone = recovery === 0 && after.searches.recovery === "alone";
@@ -110,10 +112,10 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
     compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval) ||
     (losesLateAnswers(before, after) ? -LATE_ANSWER_WORTH : 0);
   return {
-    damage: keep("damage", measureDamageGain(pair)),
-    searchRecovery: keep("searchRecovery", recovery),
-    searchOutage: endsAlone ? keep("searchOutage", outage) : 0,
-    wrongUntilRepair: keep("wrongUntilRepair", measureMisledGain(pair)),
+    damage: filterByEvidence("damage", measureDamageGain(pair)),
+    searchRecovery: filterByEvidence("searchRecovery", recovery),
+    searchOutage: endsAlone ? filterByEvidence("searchOutage", outage) : 0,
+    wrongUntilRepair: filterByEvidence("wrongUntilRepair", measureMisledGain(pair)),
     wrongAnswers,
     // A wrong replica also disagrees with the others, which must not count twice.
     agreement: Math.sign(agreement) === Math.sign(wrongAnswers) ? 0 : agreement,

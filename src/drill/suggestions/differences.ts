@@ -47,12 +47,12 @@ const BEST_RECOVERY_FIRST: readonly Recovery[] = ["alone", "afterRepair", "never
 const PRICES_ONLY: readonly Aspect[] = ["latency", "completion"];
 
 export function isSearchAspect(aspect: Aspect): aspect is SearchAspect {
-  return SEARCH_ASPECTS.some((one) => one === aspect);
+  return SEARCH_ASPECTS.some((candidate) => candidate === aspect);
 }
 
-export function measureGain(before: number, after: number, least: number, share = NOTABLE_SHARE): number {
+export function measureGain(before: number, after: number, minDifference: number, minShare = NOTABLE_SHARE): number {
   const larger = Math.max(before, after);
-  return Math.abs(before - after) >= Math.max(least, share * larger) ? (before - after) / larger : 0;
+  return Math.abs(before - after) >= Math.max(minDifference, minShare * larger) ? (before - after) / larger : 0;
 }
 
 export function measureRecoveryGain(before: Recovery | undefined, after: Recovery): number {
@@ -60,8 +60,8 @@ export function measureRecoveryGain(before: Recovery | undefined, after: Recover
 }
 
 /** The first gain if the others point the same way, and otherwise 0. */
-export function confirmGain([first = 0, ...others]: readonly number[]): number {
-  return others.every((gain) => Math.sign(gain) === Math.sign(first)) ? first : 0;
+export function confirmGain([firstGain = 0, ...otherGains]: readonly number[]): number {
+  return otherGains.every((gain) => Math.sign(gain) === Math.sign(firstGain)) ? firstGain : 0;
 }
 
 export function isGain({ aspect, gain }: Difference): boolean {

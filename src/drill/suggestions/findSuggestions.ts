@@ -123,23 +123,23 @@ export async function findSuggestions(
 ): Promise<SuggestionSearch> {
   const plan = planColumn(column);
   const changes = listChanges(plan);
-  const latest = new Map<Change, Suggestion>();
+  const latestByChange = new Map<Change, Suggestion>();
   const helps = (suggestion?: Suggestion): boolean =>
     suggestion !== undefined && listGains(suggestion, failure).length > 0;
   const summarize = (): SuggestionSearch => ({
-    suggestions: rankSuggestions(changes.flatMap((change) => latest.get(change) ?? []).filter(helps), failure).slice(
-      0,
-      maxSuggestions,
-    ),
+    suggestions: rankSuggestions(
+      changes.flatMap((change) => latestByChange.get(change) ?? []).filter(helps),
+      failure,
+    ).slice(0, maxSuggestions),
     tried: changes.map((change) => ({
       title: change.title,
-      verdict: helps(latest.get(change)) ? "helps" : latest.has(change) ? "noGain" : "pending",
+      verdict: helps(latestByChange.get(change)) ? "helps" : latestByChange.has(change) ? "noGain" : "pending",
     })),
   });
   const advance = async (round: readonly Change[], run: (change: Change) => Promise<Suggestion>): Promise<void> => {
     await Promise.all(
       round.map(async (change) => {
-        latest.set(change, await run(change));
+        latestByChange.set(change, await run(change));
         onProgress?.(summarize());
       }),
     );
@@ -147,14 +147,16 @@ export async function findSuggestions(
   onProgress?.(summarize());
   await advance(changes, (change) => tryChange(plan, change, failure, 1, runner));
   // A change cannot show its worth with a seed that lacks the problem.
-  const [first, all] = await Promise.all([1, seeds].map((count) => runCells(plan, failure, count, runner)));
-  const isTypical = deepEqual(listProblems(first, failure), listProblems(all, failure));
-  const promising = changes.filter((change) => !isTypical || helps(latest.get(change)));
-  await advance(promising, (change) => tryChange(plan, change, failure, seeds, runner));
+  const [firstSeedColumn, allSeedsColumn] = await Promise.all(
+    [1, seeds].map((count) => runCells(plan, failure, count, runner)),
+  );
+  const isTypical = deepEqual(listProblems(firstSeedColumn, failure), listProblems(allSeedsColumn, failure));
+  const promisingChanges = changes.filter((change) => !isTypical || helps(latestByChange.get(change)));
+  await advance(promisingChanges, (change) => tryChange(plan, change, failure, seeds, runner));
   // A price can only lower a change's rank. Once the best changes all have theirs, no other change can overtake them.
   const findUnpriced = (): Suggestion | undefined => summarize().suggestions.find(({ stalls }) => stalls === undefined);
-  for (let next = findUnpriced(); next !== undefined; next = findUnpriced())
-    await advance([next.change], async (change) => {
+  for (let unpriced = findUnpriced(); unpriced !== undefined; unpriced = findUnpriced())
+    await advance([unpriced.change], async (change) => {
       const [suggestion, stalls] = await Promise.all([
         tryChange(plan, change, undefined, seeds, runner),
         measureStalls(plan, change.plan, runner),

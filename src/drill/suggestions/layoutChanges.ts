@@ -78,11 +78,16 @@ export function addReplicas(
 
 /** The new zone is as far from the others as the two that are furthest apart. */
 function extendLatencies({ network }: ClusterSetup, zones: readonly string[], added: string): readonly SweptSetting[] {
-  const known = network?.regions ?? [];
-  const [slowest] = known.toSorted((a, b) => (parseDuration(b.roundTrip) ?? 0) - (parseDuration(a.roundTrip) ?? 0));
+  const roundTrips = network?.regions ?? [];
+  const [slowest] = roundTrips.toSorted(
+    (a, b) => (parseDuration(b.roundTrip) ?? 0) - (parseDuration(a.roundTrip) ?? 0),
+  );
   if (slowest === undefined) return [];
   return [
-    { key: "network.regions", value: [...known, ...zones.map((zone) => ({ ...slowest, between: [zone, added] }))] },
+    {
+      key: "network.regions",
+      value: [...roundTrips, ...zones.map((zone) => ({ ...slowest, between: [zone, added] }))],
+    },
   ];
 }
 
@@ -91,23 +96,23 @@ function addZone(setup: ClusterSetup, config: RunConfig): readonly ProposedChang
   const zones = listZoneNames(config);
   if (zones.length === 0 || zones.length >= ENOUGH_ZONES) return [];
   const name = chooseDistinctName("new zone", zones);
-  const before = shards?.machines ?? cluster.replicaCount;
-  const total = Math.max(before, zones.length + 1);
-  const spread = spreadOverZones(replicaIds(total), zones.length + 1).map(({ machines }, at) => ({
-    name: zones[at] ?? name,
+  const machineCount = shards?.machines ?? cluster.replicaCount;
+  const total = Math.max(machineCount, zones.length + 1);
+  const spreadZones = spreadOverZones(replicaIds(total), zones.length + 1).map(({ machines }, index) => ({
+    name: zones[index] ?? name,
     replicas: machines,
   }));
-  const byName = spread.map((zone) => [zone.name, zone.replicas.map((id) => nameMember(config, id))]);
+  const byName = spreadZones.map((zone) => [zone.name, zone.replicas.map((id) => nameMember(config, id))]);
   const settings = [
     // A database setting can give both the regions and the number of replicas, and is replaced as a whole.
-    ...(total > before || shards === undefined
+    ...(total > machineCount || shards === undefined
       ? [{ key: shards ? "shards.machines" : "cluster.replicas", value: total }]
       : []),
-    shards ? { key: "shards.zones", value: Object.fromEntries(byName) } : setRegions(spread),
+    shards ? { key: "shards.zones", value: Object.fromEntries(byName) } : setRegions(spreadZones),
     ...extendLatencies(setup, zones, name),
   ];
   const size = { copies: shards ? cluster.replicaCount : total, machines: total };
-  const cost = `It takes another location${total > before ? " and one more machine" : ""}.`;
+  const cost = `It takes another location${total > machineCount ? " and one more machine" : ""}.`;
   return [
     {
       title: "Add a zone",
@@ -124,7 +129,7 @@ function moveController(config: RunConfig, preset: Preset | undefined): readonly
   if (controller === undefined || (controller.members ?? controller.region) === undefined) return [];
   const name = nameController(preset);
   const zones = listZoneNames(config);
-  const place = (value: unknown): readonly SweptSetting[] => [
+  const setMembers = (value: unknown): readonly SweptSetting[] => [
     { key: "cluster.controller.members", value },
     ...(["region", "firstMember"] as const)
       .filter((option) => controller[option] !== undefined)
@@ -137,27 +142,27 @@ function moveController(config: RunConfig, preset: Preset | undefined): readonly
   const sites = members.map(({ address, zone }) =>
     isReplica(address) ? nameMember(config, address) : (zone ?? "separate"),
   );
-  const outside = zones.length > 0 ? " outside your zones" : "";
-  const third: ProposedChange = {
+  const locationNote = zones.length > 0 ? " outside your zones" : "";
+  const addMember: ProposedChange = {
     title: `Give ${name} another member`,
-    detail: `on a machine of its own${outside}`,
-    settings: place([...sites, "separate"]),
-    cost: `It takes one more machine${outside}, which stores no data.`,
+    detail: `on a machine of its own${locationNote}`,
+    settings: setMembers([...sites, "separate"]),
+    cost: `It takes one more machine${locationNote}, which stores no data.`,
   };
-  const spread: ProposedChange = {
+  const spreadMembers: ProposedChange = {
     title: `Spread ${name} over three zones`,
-    settings: place(zones.slice(0, ENOUGH_ZONES)),
+    settings: setMembers(zones.slice(0, ENOUGH_ZONES)),
     cost: "It takes a machine in each of three zones.",
   };
   const separate: ProposedChange = {
     title: `Run ${name} on separate machines`,
-    settings: place("separate"),
+    settings: setMembers("separate"),
     cost: `It takes three more machines${zones.length > 0 ? ", in three locations" : ""}.`,
   };
   return [
-    ...(members.length > 0 && members.length % 2 === 0 ? [third] : []),
+    ...(members.length > 0 && members.length % 2 === 0 ? [addMember] : []),
     ...(preset?.cluster.controller?.members === undefined
-      ? [...(zones.length >= ENOUGH_ZONES ? [spread] : []), separate]
+      ? [...(zones.length >= ENOUGH_ZONES ? [spreadMembers] : []), separate]
       : []),
   ].map((change) => ({ ...change, family: "placement" }));
 }

@@ -19,13 +19,13 @@ import type { Change, ProposedChange } from "./suggestionTypes.ts";
 function listKeys(section: unknown, path = ""): readonly string[] {
   if (typeof section !== "object" || section === null || Array.isArray(section))
     return [path.replace(/^\.(cluster\.settings\.)?/, "")];
-  return Object.entries(section).flatMap(([key, inner]) => listKeys(inner, `${path}.${key}`));
+  return Object.entries(section).flatMap(([key, innerValue]) => listKeys(innerValue, `${path}.${key}`));
 }
 
 function listRemovedKeys(setup: ClusterSetup, changed: ClusterSetup, { settings }: ProposedChange): readonly string[] {
-  const kept = listKeys(changed);
+  const keptKeys = listKeys(changed);
   return listKeys(setup).filter(
-    (key) => !kept.includes(key) && !settings.some((one) => `${key}.`.startsWith(`${one.key}.`)),
+    (key) => !keptKeys.includes(key) && !settings.some((setting) => `${key}.`.startsWith(`${setting.key}.`)),
   );
 }
 
@@ -51,7 +51,7 @@ function listSettingChanges(setup: ClusterSetup): readonly ProposedChange[] {
 export function listChanges(column: DrillColumn): readonly Change[] {
   const { setup } = column;
   const [config, preset] = [configWithoutVectors(setup), presetOfSetup(setup)];
-  const seen: RunConfig[] = [config];
+  const seenConfigs: RunConfig[] = [config];
   const warnings = countWarnings(column);
   return [
     ...listClientChanges(config),
@@ -59,16 +59,16 @@ export function listChanges(column: DrillColumn): readonly Change[] {
     ...listSearchChanges(config, preset),
     ...listLayoutChanges(setup, config, preset),
     ...pairWithSpareReplica(setup, config, listSettingChanges),
-  ].flatMap((proposed) => {
-    const changed = applyChange(setup, proposed);
+  ].flatMap((proposal) => {
+    const changed = applyChange(setup, proposal);
     if (changed === undefined) return [];
     const result = configWithoutVectors(changed);
-    if (seen.some((other) => deepEqual(other, result))) return [];
+    if (seenConfigs.some((seenConfig) => deepEqual(seenConfig, result))) return [];
     const plan = planColumn({ name: nameSetup(changed), setup: changed });
-    if (countWarnings(plan) > warnings + Number(isApproximate(proposed))) return [];
-    seen.push(result);
-    const cost = proposed.cost ?? describeRoutingCost(config, result);
-    const replaces = listRemovedKeys(setup, changed, proposed);
-    return [{ ...proposed, cost, plan, replaces, caveats: listCaveats(setup, changed, proposed) }];
+    if (countWarnings(plan) > warnings + Number(isApproximate(proposal))) return [];
+    seenConfigs.push(result);
+    const cost = proposal.cost ?? describeRoutingCost(config, result);
+    const replaces = listRemovedKeys(setup, changed, proposal);
+    return [{ ...proposal, cost, plan, replaces, caveats: listCaveats(setup, changed, proposal) }];
   });
 }

@@ -13,19 +13,19 @@ export function spellWithNodes(
   settings: readonly SweptSetting[],
   { copies, machines }: { readonly copies: number; readonly machines: number },
 ): readonly SweptSetting[] {
-  const [preset, given] = [presetOfSetup(setup), setup.cluster?.settings?.[NODES.name]];
-  if (preset === undefined || given === undefined) return settings;
+  const [preset, explicitNodes] = [presetOfSetup(setup), setup.cluster?.settings?.[NODES.name]];
+  if (preset === undefined || explicitNodes === undefined) return settings;
   const { cluster, shards } = configWithoutVectors(setup);
-  const nodes = Math.max(Number(given), machines);
+  const nodes = Math.max(Number(explicitNodes), machines);
   const count = shards?.count ?? 1;
   const usualShards = preset.database.settings.countShards?.(nodes, copies);
   const wouldReshard = usualShards !== undefined && usualShards !== count;
   // A single shard on as many nodes as copies would become a cluster without shards, which has other clients.
   const wouldUnshard = shards?.count === 1 && nodes === copies;
-  const wouldAddCopy = copies === cluster.replicaCount && copies === Number(given) && nodes > copies;
+  const wouldAddCopy = copies === cluster.replicaCount && copies === Number(explicitNodes) && nodes > copies;
   return [
     ...settings.filter(({ key }) => key !== findNodesOption(preset, shards !== undefined)),
-    ...(nodes > Number(given) ? [{ key: NODES.name, value: nodes }] : []),
+    ...(nodes > Number(explicitNodes) ? [{ key: NODES.name, value: nodes }] : []),
     ...(wouldAddCopy ? [{ key: "cluster.replicas", value: copies }] : []),
     ...(wouldReshard || wouldUnshard
       ? [{ key: wouldUnshard ? "shards.count" : nameOption(preset, "shards.count"), value: count }]

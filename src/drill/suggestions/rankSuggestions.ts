@@ -19,9 +19,9 @@ export interface Advice {
 
 /** The gains at the original fault length, as far as the suggestion's own drill shows them too. */
 export function listGains({ original, judged, own }: Suggestion, failure: FailureId): readonly Difference[] {
-  const shown = compareCells(original, own, failure).filter(isGain);
+  const ownGains = compareCells(original, own, failure).filter(isGain);
   return compareCells(original, judged, failure).filter(
-    (one) => isGain(one) && shown.some(({ aspect }) => aspect === one.aspect),
+    (difference) => isGain(difference) && ownGains.some(({ aspect }) => aspect === difference.aspect),
   );
 }
 
@@ -36,8 +36,10 @@ function avoid(isRisky: (suggestion: Suggestion) => boolean): Rule {
 function improve(...aspects: readonly Aspect[]): Rule {
   return ({ suggestion, failure }) => {
     const harms = compareCells(suggestion.original, suggestion.judged, failure).filter(({ gain }) => gain < 0);
-    const counted = [...listGains(suggestion, failure), ...harms].filter(({ aspect }) => aspects.includes(aspect));
-    return Math.round(counted.reduce((sum, { gain }) => sum + gain, 0) / GAIN_STEP);
+    const countedDifferences = [...listGains(suggestion, failure), ...harms].filter(({ aspect }) =>
+      aspects.includes(aspect),
+    );
+    return Math.round(countedDifferences.reduce((sum, { gain }) => sum + gain, 0) / GAIN_STEP);
   };
 }
 
@@ -56,17 +58,21 @@ const RULES: Readonly<Record<string, Rule>> = {
 };
 
 /** The best first. Equally good advice keeps its order. */
-export function sortAdvice(all: readonly Advice[]): readonly Advice[] {
-  return all
+export function sortAdvice(entries: readonly Advice[]): readonly Advice[] {
+  return entries
     .map((advice) => ({ advice, marks: Object.values(RULES).map((rule) => rule(advice)) }))
-    .sort((a, b) => b.marks.map((mark, at) => mark - (a.marks[at] ?? 0)).find((gap) => gap !== 0) ?? 0)
+    .sort(
+      (a, b) => b.marks.map((mark, index) => mark - (a.marks[index] ?? 0)).find((difference) => difference !== 0) ?? 0,
+    )
     .map(({ advice }) => advice);
 }
 
 /** The best few for one failure, with at most one of each family. */
 export function rankSuggestions(helpful: readonly Suggestion[], failure: FailureId): readonly Suggestion[] {
-  const best = sortAdvice(helpful.map((suggestion) => ({ suggestion, failure }))).map(({ suggestion }) => suggestion);
-  return groupBy(best, ({ change }) => change.family ?? change.title)
-    .map(([first]) => first)
+  const rankedSuggestions = sortAdvice(helpful.map((suggestion) => ({ suggestion, failure }))).map(
+    ({ suggestion }) => suggestion,
+  );
+  return groupBy(rankedSuggestions, ({ change }) => change.family ?? change.title)
+    .map(([bestOfGroup]) => bestOfGroup)
     .slice(0, MAX_SUGGESTIONS);
 }

@@ -9,10 +9,10 @@ export function describeRealEvidence(
   { original, own }: Pick<Suggestion, "original" | "own">,
   failure: FailureId,
 ): readonly string[] {
-  const [before, after] = [original, own].map((column) =>
+  const [findingsBefore, findingsAfter] = [original, own].map((column) =>
     formatList(listRealFindings(column, failure).map(({ text }) => text)),
   );
-  if (after) return [`Even with this change, ${after}.`];
-  if (!before || listRecordedRuns(own.setup, failure).length > 0) return [];
-  return [`No recording shows whether this helps where ${before}.`];
+  if (findingsAfter) return [`Even with this change, ${findingsAfter}.`];
+  if (!findingsBefore || listRecordedRuns(own.setup, failure).length > 0) return [];
+  return [`No recording shows whether this helps where ${findingsBefore}.`];
 }

@@ -15,8 +15,8 @@ export const MAX_SHARDS_FOR_REMEDY = 6;
 export const UNTESTED_REMEDY = "Only real servers showed the worst result, so no change could be tested against it.";
 
 /** The only cluster of a table, if it is small enough. */
-export function findRemedyColumn({ columns: [column, ...others] }: DrillTable): DrillColumn | undefined {
-  if (column === undefined || others.length > 0) return undefined;
+export function findRemedyColumn({ columns: [column, ...otherColumns] }: DrillTable): DrillColumn | undefined {
+  if (column === undefined || otherColumns.length > 0) return undefined;
   return (configOfSetup(column.tested).shards?.count ?? 1) > MAX_SHARDS_FOR_REMEDY ? undefined : column;
 }
 

@@ -10,7 +10,7 @@ import type { ProposedChange } from "./suggestionTypes.ts";
 
 const HEDGE_AFTER_MS = 100;
 
-const HEDGING: ProposedChange = {
+const HEDGING_CHANGE: ProposedChange = {
   title: "Hedge searches in your application",
   detail: `by asking a second replica after ${HEDGE_AFTER_MS} ms`,
   settings: [{ key: "workload.hedgeAfter", value: `${HEDGE_AFTER_MS}ms` }],
@@ -26,7 +26,7 @@ const CONFIRMED_LEADER: ProposedChange = {
 export function listSearchChanges(config: RunConfig, preset: Preset | undefined): readonly ProposedChange[] {
   const { cluster, workload } = config;
   return [
-    ...(anyMayAnswer(cluster) && workload.askAgainAfter === ZERO ? [HEDGING] : []),
+    ...(anyMayAnswer(cluster) && workload.askAgainAfter === ZERO ? [HEDGING_CHANGE] : []),
     ...listSearchTargets(config, preset).map((value) => ({
       title: `Send searches to ${SEARCH_TARGETS[value]}`,
       settings: [{ key: "cluster.readPolicy", value }],
@@ -37,9 +37,9 @@ export function listSearchChanges(config: RunConfig, preset: Preset | undefined)
 
 /** What no figure shows if a change, under any name, sends searches elsewhere: load, and staleness within the grace. */
 export function describeRoutingCost(original: RunConfig, changed: RunConfig): string | undefined {
-  const [before, after] = [original, changed].map(({ cluster }) => onlyLeaderAnswers(cluster.readPolicy));
-  if (before === after) return undefined;
-  return after
+  const [wasLeaderOnly, isLeaderOnly] = [original, changed].map(({ cluster }) => onlyLeaderAnswers(cluster.readPolicy));
+  if (wasLeaderOnly === isLeaderOnly) return undefined;
+  return isLeaderOnly
     ? "The leader carries the load of all searches."
     : "Followers can give stale answers even when nothing fails.";
 }

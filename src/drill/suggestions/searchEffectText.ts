@@ -25,8 +25,8 @@ function describeMisledClients(before: CellResult | undefined, after: CellResult
   if (wrongSeconds.max === 0) return "Answers stay correct";
   if (wrongUntilRepair === undefined)
     return `Wrong answers end by themselves after ${formatSearchSeconds(wrongSeconds)}`;
-  const whose = before?.searches.wrongUntilRepair === "any" ? "Only isolated clients’ answers" : nameAnswers(after);
-  return `${whose} are wrong ${describeWrongTime(after)}`;
+  const subject = before?.searches.wrongUntilRepair === "any" ? "Only isolated clients’ answers" : nameAnswers(after);
+  return `${subject} are wrong ${describeWrongTime(after)}`;
 }
 
 function describeDamage(before: CellResult | undefined, after: CellResult): string {
@@ -36,11 +36,11 @@ function describeDamage(before: CellResult | undefined, after: CellResult): stri
     if (onlyRealDiffer) return "Real replicas may never agree again";
     return Number.isFinite(agreementSeconds.max) ? "The replicas agree again" : "The replicas never agree again";
   }
-  const luck = worst.searches.causes.ending === "antiEntropy" ? ", depending on the repair timer" : "";
-  if (after.searches.wrongUntilRepair) return `Wrong answers end, but only after the fault does${luck}`;
+  const timerNote = worst.searches.causes.ending === "antiEntropy" ? ", depending on the repair timer" : "";
+  if (after.searches.wrongUntilRepair) return `Wrong answers end, but only after the fault does${timerNote}`;
   return wrongSeconds.max === 0
     ? "Answers stay correct"
-    : `Wrong answers end after ${formatSearchSeconds(wrongSeconds)}${luck}`;
+    : `Wrong answers end after ${formatSearchSeconds(wrongSeconds)}${timerNote}`;
 }
 
 /** A clause. `before` is undefined if the failure did not apply. */
@@ -73,14 +73,15 @@ export function describeSearchEffect(aspect: SearchAspect, before: CellResult | 
   }
 }
 
-/** The worst harm to searches that was there before, and that none of the `mentioned` aspects covers. */
+/** The worst harm to searches that was there before, and that none of the `mentionedAspects` aspects covers. */
 export function describeRemainingHarm(
   before: CellResult | undefined,
   after: CellResult,
-  mentioned: readonly Aspect[],
+  mentionedAspects: readonly Aspect[],
 ): readonly string[] {
   const { recovery, outageSeconds, wrongSeconds } = after.searches;
-  const isOpen = (...aspects: readonly Aspect[]): boolean => !aspects.some((aspect) => mentioned.includes(aspect));
+  const isOpen = (...aspects: readonly Aspect[]): boolean =>
+    !aspects.some((aspect) => mentionedAspects.includes(aspect));
   const isDamaged = findDamage(after) !== "none" && !isOnlyRealDamage(after);
   if (isDamaged && rankDamage(before) >= rankDamage(after))
     return [Number.isFinite(wrongSeconds.max) ? "The replicas still never agree." : "Answers stay wrong, as before."];
@@ -92,7 +93,7 @@ export function describeRemainingHarm(
   )
     return [`${nameAnswers(after)} are still wrong ${describeWrongTime(after)}.`];
   // Beside a write outage of the same length, failed searches are no news.
-  const isNews = mentioned.some(isSearchAspect) || areSearchesWorse(after);
+  const isNews = mentionedAspects.some(isSearchAspect) || areSearchesWorse(after);
   if (isNews && isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
     return [`Searches still fail${recovery === "alone" ? ` for ${formatSearchSeconds(outageSeconds)}` : ""}.`];
   return [];

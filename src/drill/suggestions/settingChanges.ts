@@ -27,13 +27,13 @@ function formatValue(value: unknown): string {
 
 /** The first assignment is the subject. `direction` is negative if its value falls. */
 function describe(settings: readonly SweptSetting[], direction = 0): readonly ProposedChange[] {
-  const [subject, ...others] = settings.map(({ key, value }) => ({ name: shortenOptionPath(key), value }));
+  const [subject, ...otherSettings] = settings.map(({ key, value }) => ({ name: shortenOptionPath(key), value }));
   if (subject === undefined) return [];
   const { name, value } = subject;
   const verb = direction === 0 ? "Set" : direction < 0 ? "Lower" : "Raise";
   const title =
     typeof value === "boolean" ? `Turn ${value ? "on" : "off"} ${name}` : `${verb} ${name} to ${formatValue(value)}`;
-  const detail = formatList(others.map((other) => `${other.name} ${formatValue(other.value)}`));
+  const detail = formatList(otherSettings.map((setting) => `${setting.name} ${formatValue(setting.value)}`));
   return [{ title, settings, ...(detail !== "" && { detail: `with ${detail}` }) }];
 }
 
@@ -50,14 +50,17 @@ function listGroupChanges(group: SettingGroup, values: SettingValues, config: Ru
     );
     const [name = "", value] = changed[0] ?? [];
     if (name !== Object.keys(alternative)[0] || !(name in active)) return [];
-    const after = { ...values, ...Object.fromEntries(changed) };
-    const spelled = spellValues(group, after);
-    const before = values[name];
-    const direction = typeof value === "number" && typeof before === "number" ? value - before : 0;
+    const changedValues = { ...values, ...Object.fromEntries(changed) };
+    const settingTexts = spellValues(group, changedValues);
+    const previousValue = values[name];
+    const direction = typeof value === "number" && typeof previousValue === "number" ? value - previousValue : 0;
     return describe(
-      changed.map(([key]) => ({ key, value: spelled[key] })),
+      changed.map(([key]) => ({ key, value: settingTexts[key] })),
       direction,
-    ).map((change) => ({ ...change, approximation: routesSearches ? group.approximate?.(after, config) : undefined }));
+    ).map((change) => ({
+      ...change,
+      approximation: routesSearches ? group.approximate?.(changedValues, config) : undefined,
+    }));
   });
 }
 
@@ -81,11 +84,11 @@ function listOperatorChanges({ database }: Preset, { cluster }: RunConfig): read
 export function listDatabaseChanges(
   preset: Preset,
   config: RunConfig,
-  entered: SettingValues,
+  enteredValues: SettingValues,
 ): readonly ProposedChange[] {
   const settings = preset.database.settings.groups.flatMap((group) => {
-    const reading = readGroup(group, config, entered);
-    return reading && "values" in reading ? listGroupChanges(group, reading.values, config) : [];
+    const groupReading = readGroup(group, config, enteredValues);
+    return groupReading && "values" in groupReading ? listGroupChanges(group, groupReading.values, config) : [];
   });
   return [...settings, ...listOperatorChanges(preset, config)];
 }
@@ -94,7 +97,7 @@ function halve(duration: Micros): string {
   return serializeDuration(micros(Math.round(duration / 2)));
 }
 
-function set(key: string, value: unknown, direction = 0): readonly ProposedChange[] {
+function proposeSetting(key: string, value: unknown, direction = 0): readonly ProposedChange[] {
   return describe([{ key, value }], direction);
 }
 
@@ -108,15 +111,17 @@ function listControllerChanges({ cluster }: RunConfig, controller: ControllerCon
   ];
   return [
     ...describe(shorter, -1),
-    ...set(key("detectsDisconnect"), true),
-    ...set(key("uncleanElection"), !allowsUncleanElection(cluster)),
-    ...(minInSync === 1 ? set(key("minInSync"), 2, 1) : set(key("minInSync"), minInSync - 1, -1)),
+    ...proposeSetting(key("detectsDisconnect"), true),
+    ...proposeSetting(key("uncleanElection"), !allowsUncleanElection(cluster)),
+    ...(minInSync === 1 ? proposeSetting(key("minInSync"), 2, 1) : proposeSetting(key("minInSync"), minInSync - 1, -1)),
     ...(maxFailoverLag === undefined
-      ? set(key("maxFailoverLag"), 10)
-      : set(key("maxFailoverLag"), 10 * maxFailoverLag, 1)),
-    ...(lease === undefined ? set(key("lease"), halve(failoverAfter)) : set(key("failsafe"), true)),
-    ...set(key("minFollowers"), 0, -1),
-    ...set(key("handover"), "coordinated"),
+      ? proposeSetting(key("maxFailoverLag"), 10)
+      : proposeSetting(key("maxFailoverLag"), 10 * maxFailoverLag, 1)),
+    ...(lease === undefined
+      ? proposeSetting(key("lease"), halve(failoverAfter))
+      : proposeSetting(key("failsafe"), true)),
+    ...proposeSetting(key("minFollowers"), 0, -1),
+    ...proposeSetting(key("handover"), "coordinated"),
   ];
 }
 
@@ -127,11 +132,11 @@ export function listOptionChanges(config: RunConfig): readonly ProposedChange[] 
   const majority = defaultQuorumSize(replicaCount);
   if (!hasLeader(cluster))
     return [
-      ...[majority, writeQuorum - 1].flatMap((size) => set("cluster.writeQuorum", size, size - writeQuorum)),
-      ...set("cluster.readQuorum", cluster.readQuorum - 1, -1),
-      ...set("cluster.readQuorum", cluster.readQuorum + 1, 1),
-      ...set("cluster.leaderless.antiEntropy", true),
-      ...set("cluster.leaderless.hintedHandoff", true),
+      ...[majority, writeQuorum - 1].flatMap((size) => proposeSetting("cluster.writeQuorum", size, size - writeQuorum)),
+      ...proposeSetting("cluster.readQuorum", cluster.readQuorum - 1, -1),
+      ...proposeSetting("cluster.readQuorum", cluster.readQuorum + 1, 1),
+      ...proposeSetting("cluster.leaderless.antiEntropy", true),
+      ...proposeSetting("cluster.leaderless.hintedHandoff", true),
     ];
   const quorum = [
     { key: "cluster.mode", value: "quorum" },
@@ -139,14 +144,14 @@ export function listOptionChanges(config: RunConfig): readonly ProposedChange[] 
   ];
   return [
     ...(cluster.mode === "quorum" ? describe(quorum.slice(1)) : describe(quorum)),
-    ...set("cluster.mode", "async"),
-    ...set("cluster.rules.persistLog", true),
+    ...proposeSetting("cluster.mode", "async"),
+    ...proposeSetting("cluster.rules.persistLog", true),
     ...(controller
       ? listControllerChanges(config, controller)
       : [
-          ...set("cluster.electionTimeout", [electionTimeout.min, electionTimeout.max].map(halve), -1),
-          ...set("cluster.rules.checkQuorum", true),
-          ...(cluster.mode === "synchronous" ? set("cluster.degrade", !cluster.synchronousDegrades) : []),
+          ...proposeSetting("cluster.electionTimeout", [electionTimeout.min, electionTimeout.max].map(halve), -1),
+          ...proposeSetting("cluster.rules.checkQuorum", true),
+          ...(cluster.mode === "synchronous" ? proposeSetting("cluster.degrade", !cluster.synchronousDegrades) : []),
         ]),
   ];
 }

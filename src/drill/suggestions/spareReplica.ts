@@ -10,8 +10,8 @@ import { addReplicas } from "./layoutChanges.ts";
 import type { ProposedChange } from "./suggestionTypes.ts";
 
 function hasSpareReplica({ cluster }: RunConfig): boolean {
-  const needed = Math.max(countGuaranteedCopies(cluster), 1 + (cluster.controller?.minFollowers ?? 0));
-  return needed < cluster.replicaCount;
+  const requiredReplicas = Math.max(countGuaranteedCopies(cluster), 1 + (cluster.controller?.minFollowers ?? 0));
+  return requiredReplicas < cluster.replicaCount;
 }
 
 /** Undefined if the result is not a valid cluster. */
@@ -48,10 +48,10 @@ function replicateSafely(
   const { replicaCount } = config.cluster;
   if (replicaCount >= SAFE_COPIES) return [];
   return addReplicas(setup, config, SAFE_COPIES - replicaCount).flatMap((replicas) => {
-    const grown = applyChange(setup, replicas);
-    if (grown === undefined || keepsWritesInIsolation(grown)) return [];
-    return listSettings(grown)
-      .filter((setting) => keepsWritesInIsolation(applyChange(grown, setting)))
+    const grownSetup = applyChange(setup, replicas);
+    if (grownSetup === undefined || keepsWritesInIsolation(grownSetup)) return [];
+    return listSettings(grownSetup)
+      .filter((setting) => keepsWritesInIsolation(applyChange(grownSetup, setting)))
       .map((setting) => ({
         ...combine(setting, replicas, SAFE_COPIES),
         // With two copies the setting also works alone, so the pair is suggested only where it does better.

@@ -45,9 +45,9 @@ function formatLength(column: DrillColumn, failure: FailureId): string {
 
 /** As in the table, writes that were acknowledged late are named apart. */
 function formatLost({ lostInTime, lostAfterTimeout }: CellResult): string {
-  const late =
+  const lateText =
     lostAfterTimeout.max === 0 ? "" : ` (and ${formatRange(lostAfterTimeout, formatCount)} acknowledged late)`;
-  return `${formatRange(lostInTime, formatCount)}${late}`;
+  return `${formatRange(lostInTime, formatCount)}${lateText}`;
 }
 
 function describeLoss(before: CellResult | undefined, after: CellResult): string {
@@ -66,8 +66,8 @@ function describeLoss(before: CellResult | undefined, after: CellResult): string
 /** What happens after the change, as a clause. `before` is undefined if the failure did not apply. */
 function describeEffect(aspect: Aspect, before: CellResult | undefined, after: CellResult): string {
   if (isSearchAspect(aspect)) return describeSearchEffect(aspect, before, after);
-  const instead = (format: (result: CellResult) => string, applies = true): string =>
-    before && applies ? ` instead of ${format(before)}` : "";
+  const instead = (format: (result: CellResult) => string, isApplicable = true): string =>
+    before && isApplicable ? ` instead of ${format(before)}` : "";
   switch (aspect) {
     case "loss":
       return describeLoss(before, after);
@@ -97,9 +97,9 @@ function listWorseAspects(original: DrillColumn, changed: DrillColumn, failure: 
 
 /** What gets worse in the suggestion's own drill. A longer fault or a shorter grace alone makes answers wrong for longer. */
 function listShownHarms({ original, judged, own }: Suggestion, failure: FailureId): readonly Aspect[] {
-  const confirmed = listWorseAspects(original, judged, failure);
+  const confirmedAspects = listWorseAspects(original, judged, failure);
   return listWorseAspects(original, own, failure).filter(
-    (aspect) => (aspect !== "wrongAnswers" && aspect !== "agreement") || confirmed.includes(aspect),
+    (aspect) => (aspect !== "wrongAnswers" && aspect !== "agreement") || confirmedAspects.includes(aspect),
   );
 }
 
@@ -107,11 +107,11 @@ function listShownHarms({ original, judged, own }: Suggestion, failure: FailureI
 export function describeGain(suggestion: Suggestion, failure: FailureId): readonly string[] {
   const { original, judged, own } = suggestion;
   const [before, after] = [findResult(original, failure), present(findResult(own, failure), "the suggestion's cell")];
-  const leads = (aspect: Aspect): number =>
+  const rankAspect = (aspect: Aspect): number =>
     Number(isSearchAspect(aspect) && before !== undefined && areSearchesWorse(before));
   const gains = listGains(suggestion, failure)
     .map(({ aspect }) => aspect)
-    .sort((a, b) => leads(b) - leads(a));
+    .sort((a, b) => rankAspect(b) - rankAspect(a));
   const changed = compareCells(original, judged, failure).map(({ aspect }) => aspect);
   const effects = gains.flatMap((aspect) => {
     if (aspect === "guarantee")
@@ -119,10 +119,10 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
     const isLucky = aspect === "loss" && after.lostWrites.max === 0 && after.risks.length > 0;
     return `${describeEffect(aspect, before, after)}${isLucky ? " in these runs, but that is not guaranteed" : ""}.`;
   });
-  const worse = listShownHarms(suggestion, failure);
-  const harms = worse
+  const worseAspects = listShownHarms(suggestion, failure);
+  const harmTexts = worseAspects
     .filter((aspect) => aspect === "loss" || aspect === "recovery" || aspect === "outage" || isSearchAspect(aspect))
-    .map((aspect) => describeEffect(aspect, before, after).replace(/^./, (first) => first.toLowerCase()));
+    .map((aspect) => describeEffect(aspect, before, after).replace(/^./, (initial) => initial.toLowerCase()));
   const isDoubtful =
     gains.includes("guarantee") && listCellWarnings(own, failure).some(({ error }) => error === "loss");
   const mayStayWrong =
@@ -139,7 +139,7 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
           `These figures are for a failure of ${formatLength(own, failure)}. At the original ${formatLength(judged, failure)}, the loss is ${formatLost(atOriginal)}.`,
         ]
       : []),
-    ...(harms.length === 0 ? [] : [`However, ${formatList(harms)}.`]),
+    ...(harmTexts.length === 0 ? [] : [`However, ${formatList(harmTexts)}.`]),
     ...describeRealEvidence(suggestion, failure),
     ...(isDoubtful ? ["Real servers may still lose writes, because the simulation misses a loss here."] : []),
     ...(mayStayWrong ? ["Real searches may still be wrong."] : []),
@@ -151,8 +151,8 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
         ]
       : []),
     ...(after.lostWrites.max > 0 && !changed.includes("loss") ? ["Writes are still lost."] : []),
-    ...describeRemainingHarm(before, after, [...gains, ...worse]),
-    ...(after.searches.onlyRealDiffer && !worse.includes("damage")
+    ...describeRemainingHarm(before, after, [...gains, ...worseAspects]),
+    ...(after.searches.onlyRealDiffer && !worseAspects.includes("damage")
       ? ["Real replicas may still stay out of sync."]
       : []),
   ];
@@ -178,22 +178,22 @@ interface Harm {
 function listHarms(suggestion: Suggestion): readonly Harm[] {
   const { original, judged, own } = suggestion;
   return original.cells.flatMap(({ id }) => {
-    const shown = listShownHarms(suggestion, id);
-    const aspects = [...new Set([...shown, ...listWorseAspects(original, judged, id)])];
+    const shownAspects = listShownHarms(suggestion, id);
+    const aspects = [...new Set([...shownAspects, ...listWorseAspects(original, judged, id)])];
     return aspects
       .filter((aspect) => aspect !== "guarantee" || !aspects.includes("loss"))
       .map((aspect) => {
-        const after = present(findResult(shown.includes(aspect) ? own : judged, id), "the suggestion's cell");
-        const length = shown.includes(aspect) ? "" : `, in a failure of ${formatLength(judged, id)}`;
+        const after = present(findResult(shownAspects.includes(aspect) ? own : judged, id), "the suggestion's cell");
+        const length = shownAspects.includes(aspect) ? "" : `, in a failure of ${formatLength(judged, id)}`;
         return { id, aspect, after, effect: describeEffect(aspect, findResult(original, id), after), length };
       });
   });
 }
 
-/** `same` are harms with the same wording. */
-function formatHarm(same: readonly [Harm, ...Harm[]], column: DrillColumn): string {
-  const conditions = same.flatMap(({ id }) => (id === "none" ? [] : `if ${nameFailure(id, column).condition}`));
-  const [{ effect, length }] = same;
+/** `harmGroup` are harms with the same wording. */
+function formatHarm(harmGroup: readonly [Harm, ...Harm[]], column: DrillColumn): string {
+  const conditions = harmGroup.flatMap(({ id }) => (id === "none" ? [] : `if ${nameFailure(id, column).condition}`));
+  const [{ effect, length }] = harmGroup;
   return conditions.length === 0 ? effect : `${effect} ${formatList(conditions, "or")}${length}`;
 }
 
@@ -211,15 +211,17 @@ function describeHarms(suggestion: Suggestion): readonly string[] {
     ({ effect, length }) => effect + length,
   );
   const toSearches = SEARCH_ASPECTS.flatMap((aspect) => {
-    const [worst, ...others] = harms
+    const [worstHarm, ...otherHarms] = harms
       // The warning that says so is part of the price.
       .filter((harm) => harm.aspect === aspect && !(aspect === "damage" && isOnlyWarned(suggestion, harm)))
       .sort((a, b) => measureSearchHarm(aspect, b.after) - measureSearchHarm(aspect, a.after));
-    const more =
-      others.length === 0 ? "" : ` (${plural(others.length, "other failure gets", "other failures get")} worse too)`;
-    return worst === undefined ? [] : `${formatHarm([worst], suggestion.own)}${more}.`;
+    const othersText =
+      otherHarms.length === 0
+        ? ""
+        : ` (${plural(otherHarms.length, "other failure gets", "other failures get")} worse too)`;
+    return worstHarm === undefined ? [] : `${formatHarm([worstHarm], suggestion.own)}${othersText}.`;
   });
-  return [...toWrites.map((same) => `${formatHarm(same, suggestion.own)}.`), ...toSearches];
+  return [...toWrites.map((harmGroup) => `${formatHarm(harmGroup, suggestion.own)}.`), ...toSearches];
 }
 
 /** The warnings that the change adds to any cell. */
@@ -228,10 +230,10 @@ function listNewWarnings({ original, own }: Suggestion): readonly string[] {
     findResult(column, id) === undefined ? [] : listCellWarnings(column, id).map(({ text }) => text);
   const added = own.cells.flatMap(({ id }) => {
     // A failure that applies only now brings nothing new if another cell has the same warning.
-    const before = (findResult(original, id) ? [{ id }] : original.cells).flatMap((cell) =>
+    const previousWarnings = (findResult(original, id) ? [{ id }] : original.cells).flatMap((cell) =>
       listTexts(original, cell.id),
     );
-    return listTexts(own, id).filter((text) => !before.includes(text));
+    return listTexts(own, id).filter((text) => !previousWarnings.includes(text));
   });
   return [...new Set(added)];
 }

@@ -13,7 +13,7 @@ const MIN_MEASURED_MS = 1_000;
 
 export interface ModelSource {
   findProblem(): Promise<string | undefined>;
-  load(onProgress: (share: number) => void): Promise<TextEmbedder>;
+  load(onProgress: (fraction: number) => void): Promise<TextEmbedder>;
 }
 
 /** Measures the speed from the end of the first text, which also warms the model up. */

@@ -30,9 +30,10 @@ export async function createMiniLm(files: MiniLmFiles): Promise<TextEmbedder> {
   return {
     name: "minilm",
     async embed(text: string): Promise<TextEmbedding> {
-      const all = tokenizer.encode(text.slice(0, MAX_CHARACTERS)).ids;
+      const tokenIds = tokenizer.encode(text.slice(0, MAX_CHARACTERS)).ids;
       // The last token marks the end of the text.
-      const ids = all.length > MAX_TOKENS ? [...all.slice(0, MAX_TOKENS - 1), ...all.slice(-1)] : all;
+      const ids =
+        tokenIds.length > MAX_TOKENS ? [...tokenIds.slice(0, MAX_TOKENS - 1), ...tokenIds.slice(-1)] : tokenIds;
       const { last_hidden_state: output } = await session.run({
         input_ids: createRow(ids),
         attention_mask: createRow(ids.map(() => 1)),
@@ -40,11 +41,11 @@ export async function createMiniLm(files: MiniLmFiles): Promise<TextEmbedder> {
       });
       const states = output?.data instanceof Float32Array ? output.data : [];
       const sums = new Float64Array(dimension);
-      for (let at = 0; at < states.length; at += 1)
-        sums[at % dimension] = (sums[at % dimension] ?? 0) + (states[at] ?? 0);
+      for (let index = 0; index < states.length; index += 1)
+        sums[index % dimension] = (sums[index % dimension] ?? 0) + (states[index] ?? 0);
       const vector = tryNormalize(sums);
       if (vector === undefined) throw new Error(`${label} returned no vector.`);
-      return { vector, isCut: ids.length < all.length || text.length > MAX_CHARACTERS };
+      return { vector, isCut: ids.length < tokenIds.length || text.length > MAX_CHARACTERS };
     },
   };
 }

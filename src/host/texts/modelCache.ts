@@ -26,8 +26,8 @@ export interface LoadedFile {
 export async function keepFiles(pageUrl: string, files: readonly LoadedFile[], scriptUrl: string): Promise<void> {
   try {
     const cache = await caches.open(nameCache(pageUrl));
-    const wanted = [scriptUrl, ...files.map(({ url }) => url)];
-    for (const request of await cache.keys()) if (!wanted.includes(request.url)) await cache.delete(request);
+    const wantedUrls = [scriptUrl, ...files.map(({ url }) => url)];
+    for (const request of await cache.keys()) if (!wantedUrls.includes(request.url)) await cache.delete(request);
     for (const { url, bytes, isKept } of files) if (!isKept) await cache.put(url, new Response(bytes));
     if ((await findKeptFile(pageUrl, scriptUrl)) === undefined) await cache.add(scriptUrl);
   } catch {

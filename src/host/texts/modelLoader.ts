@@ -65,8 +65,9 @@ function failWith(message: string): (cause: unknown) => never {
 async function loadFile(pageUrl: string, file: WantedFile, onProgress: (bytes: number) => void): Promise<LoadedFile> {
   const { url, maxBytes } = file;
   const buffer = await (await findKeptFile(pageUrl, url))?.arrayBuffer().catch(() => undefined);
-  const kept = buffer && new Uint8Array(buffer);
-  if (kept !== undefined && file.checkBytes(kept) === undefined) return { url, bytes: kept, isKept: true };
+  const cachedBytes = buffer && new Uint8Array(buffer);
+  if (cachedBytes !== undefined && file.checkBytes(cachedBytes) === undefined)
+    return { url, bytes: cachedBytes, isKept: true };
   const { response, bytes } = await downloadBytes(url, { maxBytes, onProgress }).catch(failWith(NO_CONNECTION));
   const problem = file.checkResponse(response) ?? file.checkBytes(bytes);
   if (problem !== undefined) throw new Error(problem);
@@ -86,14 +87,14 @@ export async function findModelProblem(pageUrl: string): Promise<string | undefi
 }
 
 /** `onProgress` receives the share of the bytes that have arrived. An error's message is a sentence for the user. */
-export async function loadMiniLm(pageUrl: string, onProgress: (share: number) => void): Promise<TextEmbedder> {
+export async function loadMiniLm(pageUrl: string, onProgress: (fraction: number) => void): Promise<TextEmbedder> {
   const totalBytes = MODEL_FILES.model.bytes + MODEL_FILES.tokenizer.bytes + MAX_WASM_BYTES;
   let doneBytes = 0;
   const load = async (file: WantedFile): Promise<LoadedFile> => {
-    const loaded = await loadFile(pageUrl, file, (bytes) => onProgress((doneBytes + bytes) / totalBytes));
+    const loadedFile = await loadFile(pageUrl, file, (bytes) => onProgress((doneBytes + bytes) / totalBytes));
     doneBytes += file.maxBytes;
     onProgress(doneBytes / totalBytes);
-    return loaded;
+    return loadedFile;
   };
   const model = await load(wantModelFile(pageUrl, MODEL_FILES.model));
   const tokenizer = await load(wantModelFile(pageUrl, MODEL_FILES.tokenizer));

@@ -7,32 +7,32 @@ import { preloadLazyModules } from "../../base/lazyModules.ts";
 import { serveReplica } from "../portHost.ts";
 import { LOCK_ACQUIRED, SCRIPTS_LOADED, type WorkerMessage, type WorkerTask } from "../workerMessages.ts";
 
-const loop = () => import("../simulationService.ts");
+const loadSimulationService = () => import("../simulationService.ts");
 const comparison = () => import("../compareService.ts");
 const plan = () => import("../planService.ts");
 const reader = () => import("../fileReaderService.ts");
 
 /** The stop function of each task, by task number. */
-const served = new Map<number, Promise<() => void>>();
+const stopFunctions = new Map<number, Promise<() => void>>();
 
-async function serve(order: WorkerTask): Promise<() => void> {
-  switch (order.part) {
+async function serve(task: WorkerTask): Promise<() => void> {
+  switch (task.part) {
     case "replica":
-      return serveReplica(order.port);
+      return serveReplica(task.port);
     case "loop":
-      return (await loop()).serveSimulation(order.order);
+      return (await loadSimulationService()).serveSimulation(task.order);
     case "comparison":
-      return (await comparison()).serveComparison(order.start);
+      return (await comparison()).serveComparison(task.start);
     case "plan":
-      return (await plan()).servePlanning(order.start);
+      return (await plan()).servePlanning(task.start);
     case "reader":
-      return (await reader()).serveFileReader(order);
+      return (await reader()).serveFileReader(task);
   }
 }
 
 async function load(part: WorkerTask["part"] | "all"): Promise<void> {
   const isAll = part === "all";
-  if (isAll || part === "loop") await loop();
+  if (isAll || part === "loop") await loadSimulationService();
   if (isAll || part === "comparison") await comparison();
   if (isAll || part === "plan") await plan();
   if (isAll || part === "reader") await reader();
@@ -59,16 +59,16 @@ addEventListener("message", ({ data }: MessageEvent<WorkerMessage>) => {
   } else if (data.kind === "load") {
     load(data.part).catch(reportError);
   } else if (data.kind === "preload") {
-    loop().then(preloadLazyModules, () => undefined);
+    loadSimulationService().then(preloadLazyModules, () => undefined);
   } else if (data.kind === "serve") {
     const end = serve(data.order);
     end.catch(reportError);
-    served.set(data.number, end);
+    stopFunctions.set(data.number, end);
   } else {
-    served.get(data.number)?.then(
+    stopFunctions.get(data.number)?.then(
       (end) => end(),
       () => undefined,
     );
-    served.delete(data.number);
+    stopFunctions.delete(data.number);
   }
 });

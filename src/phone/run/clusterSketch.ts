@@ -24,13 +24,13 @@ function describeRole(
 
 /** A client or the controller appears on every side that it can reach. */
 export function sketchCluster(state: ClusterState): ClusterSketch {
-  const broken = [...state.network.links.values()].filter(({ cut }) => cut);
+  const disconnectedLinks = [...state.network.links.values()].filter(({ cut }) => cut);
   const reaches = (address: Address, side: readonly Member[]): boolean =>
-    side.some(({ id }) => !broken.some(({ from, to }) => from === address && to === id));
+    side.some(({ id }) => !disconnectedLinks.some(({ from, to }) => from === address && to === id));
   let sides: readonly (readonly Member[])[] = [];
   for (const replica of remainingReplicas(state)) {
-    const joined = sides.filter((side) => reaches(replica.id, side));
-    sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), replica]];
+    const reachedSides = sides.filter((side) => reaches(replica.id, side));
+    sides = [...sides.filter((side) => !reachedSides.includes(side)), [...reachedSides.flat(), replica]];
   }
   const condition =
     state.controller && conditionOf({ status: state.controller.status, group: state.controller.placement?.group });

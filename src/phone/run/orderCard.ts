@@ -23,11 +23,13 @@ export interface OrderCard {
   readonly isAtRisk?: boolean;
 }
 
-function describeReplicas({ state }: Run, copies: readonly ReplicaId[]): string {
-  const named = copies.map((id) => `${nameOf(id)}${state.members[slotOf(id)]?.alive === true ? "" : " (down)"}`);
-  if (named.length === 0) return "no replica has it";
-  if (named.length > 3) return `${named.length} replicas have it`;
-  return named.length === 1 ? `only ${formatList(named)} has it` : `${formatList(named)} have it`;
+function describeReplicas({ state }: Run, replicas: readonly ReplicaId[]): string {
+  const replicaNames = replicas.map(
+    (id) => `${nameOf(id)}${state.members[slotOf(id)]?.alive === true ? "" : " (down)"}`,
+  );
+  if (replicaNames.length === 0) return "no replica has it";
+  if (replicaNames.length > 3) return `${replicaNames.length} replicas have it`;
+  return replicaNames.length === 1 ? `only ${formatList(replicaNames)} has it` : `${formatList(replicaNames)} have it`;
 }
 
 function describeOutcome(
@@ -35,26 +37,26 @@ function describeOutcome(
   { clientId, askedAt, latency, lacksMetadata }: Receipt,
   othersLost: number,
 ): readonly [string, string] {
-  const shop = `Client ${nameOf(clientId)}`;
-  const told = `The write was acknowledged at ${(toSeconds(askedAt) + (latency ? toSeconds(latency) : 0)).toFixed(1)} s.`;
+  const clientName = `Client ${nameOf(clientId)}`;
+  const acknowledgedText = `The write was acknowledged at ${(toSeconds(askedAt) + (latency ? toSeconds(latency) : 0)).toFixed(1)} s.`;
   switch (outcome) {
     case "pending":
-      return ["Order sent.", `${shop} is waiting for an acknowledgement.`];
+      return ["Order sent.", `${clientName} is waiting for an acknowledgement.`];
     case "acknowledged":
-      return ["Your order is confirmed.", told];
+      return ["Your order is confirmed.", acknowledgedText];
     case "atRisk":
-      return ["Your order is at risk.", `${told} Too few replicas have it.`];
+      return ["Your order is at risk.", `${acknowledgedText} Too few replicas have it.`];
     case "lost":
       return [
         "Your order was lost.",
         othersLost === 0
-          ? told
-          : `${told} ${othersLost} ${othersLost === 1 ? "classmate" : "classmates"} lost theirs too.`,
+          ? acknowledgedText
+          : `${acknowledgedText} ${othersLost} ${othersLost === 1 ? "classmate" : "classmates"} lost theirs too.`,
       ];
     case "discarded":
-      return ["A restore discarded your order.", told];
+      return ["A restore discarded your order.", acknowledgedText];
     case "unknown":
-      return ["Your order timed out.", `${shop} does not know whether the write succeeded.`];
+      return ["Your order timed out.", `${clientName} does not know whether the write succeeded.`];
     case "failed":
       return [
         "Your order failed.",
@@ -63,15 +65,16 @@ function describeOutcome(
   }
 }
 
-/** Returns undefined if the run contains no order from phone `number`. */
-export function buildOrderCard(run: Run, number: number): OrderCard | undefined {
+/** Returns undefined if the run contains no order from phone `phoneNumber`. */
+export function buildOrderCard(run: Run, phoneNumber: number): OrderCard | undefined {
   const orders = findPhoneOrders(run.commands);
-  const name = orders.get(number);
+  const name = orders.get(phoneNumber);
   if (name === undefined) return undefined;
-  const ordered = datasetByName("products").items.find(({ drafts }) => drafts[0]?.payload.name === name)?.drafts[0];
-  const product = { name, picture: ordered && findProductImage(ordered.payload) };
+  const orderedProduct = datasetByName("products").items.find(({ drafts }) => drafts[0]?.payload.name === name)
+    ?.drafts[0];
+  const product = { name, picture: orderedProduct && findProductImage(orderedProduct.payload) };
   const { receipts, truth } = monitorOf(run.state);
-  const record = receipts.findLast(({ write }) => write.operation.id === phoneOrderId(number));
+  const record = receipts.findLast(({ write }) => write.operation.id === phoneOrderId(phoneNumber));
   if (record === undefined) {
     return {
       ...product,
@@ -83,15 +86,15 @@ export function buildOrderCard(run: Run, number: number): OrderCard | undefined 
   }
   const outcomes = userWriteOutcomes(run.state, monitorOf(run.state));
   const receipt = receiptFrame(run.state, truth.lineage, record);
-  const outcome = outcomes.get(phoneOrderId(number)) ?? receipt.outcome;
+  const outcome = outcomes.get(phoneOrderId(phoneNumber)) ?? receipt.outcome;
   const othersLost = [...orders.keys()].filter(
-    (other) => other !== number && outcomes.get(phoneOrderId(other)) === "lost",
+    (otherPhone) => otherPhone !== phoneNumber && outcomes.get(phoneOrderId(otherPhone)) === "lost",
   );
-  const [title, more] = describeOutcome(outcome, receipt, othersLost.length);
-  const running = run.state.members.flatMap(({ id, alive, status }) =>
+  const [title, subtitle] = describeOutcome(outcome, receipt, othersLost.length);
+  const runningReplicas = run.state.members.flatMap(({ id, alive, status }) =>
     alive ? { replicaId: id, awaited: status.awaited } : [],
   );
-  const awaited = listAwaitedReplicas(receipt, running).map(nameOf);
-  const note = `${describeReplicas(run, receipt.copies)}${awaited.length === 0 ? "" : `, waiting for ${formatList(awaited)}`}`;
-  return { ...product, title, more, note, isLost: outcome === "lost", isAtRisk: outcome === "atRisk" };
+  const awaitedNames = listAwaitedReplicas(receipt, runningReplicas).map(nameOf);
+  const note = `${describeReplicas(run, receipt.copies)}${awaitedNames.length === 0 ? "" : `, waiting for ${formatList(awaitedNames)}`}`;
+  return { ...product, title, more: subtitle, note, isLost: outcome === "lost", isAtRisk: outcome === "atRisk" };
 }

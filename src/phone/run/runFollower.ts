@@ -25,11 +25,11 @@ export interface FollowResult {
 }
 
 /** True if the existing run is a prefix of the run up to the mark. */
-function canResume({ run, inputs: taken }: FollowResult, inputs: RunInputs, { at, stand }: CommitMark): boolean {
-  const count = taken.commands.length;
+function canResume({ run, inputs: previous }: FollowResult, inputs: RunInputs, { at, stand }: CommitMark): boolean {
+  const count = previous.commands.length;
   if (run.at > at || (stand !== null && run.totalEvents > stand.events)) return false;
   if ((inputs.commands[count]?.at ?? NEVER) < run.nextCommandAt) return false;
-  return deepEqual(taken.config, inputs.config) && deepEqual(taken.commands, inputs.commands.slice(0, count));
+  return deepEqual(previous.config, inputs.config) && deepEqual(previous.commands, inputs.commands.slice(0, count));
 }
 
 /** Replays up to the mark, resuming `from` if it is given. */
@@ -40,35 +40,36 @@ function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, fr
   if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, moment, run);
   else stepToMoment(run, moment);
   if (stand === null) return { run, inputs, check: undefined };
-  const found = [run.at, run.totalEvents, run.commands.length, run.hash()];
-  return { run, inputs, check: deepEqual(found, [at, stand.events, commands, stand.hash]) ? "same" : "other" };
+  const fingerprint = [run.at, run.totalEvents, run.commands.length, run.hash()];
+  return { run, inputs, check: deepEqual(fingerprint, [at, stand.events, commands, stand.hash]) ? "same" : "other" };
 }
 
 export class RunFollower {
   #log: { readonly link: string; readonly inputs: RunInputs } | undefined;
-  #last: { readonly followed: FollowedRun; readonly following: FollowResult } | undefined;
+  #lastResult: { readonly followed: FollowedRun; readonly following: FollowResult } | undefined;
 
   /** Takes the run to the mark, and not beyond. Throws if the link cannot be read. */
-  follow(followed: FollowedRun): FollowResult {
-    const last = this.#last;
-    if (last !== undefined && deepEqual(last.followed, followed)) return last.following;
+  follow(followedRun: FollowedRun): FollowResult {
+    const lastResult = this.#lastResult;
+    if (lastResult !== undefined && deepEqual(lastResult.followed, followedRun)) return lastResult.following;
     // Clear the cache first, because a run that throws during replay cannot be resumed.
-    this.#last = undefined;
-    const { link, mark } = followed;
-    const all = this.#decodeInputs(link);
-    const inputs = { ...all, commands: all.commands.slice(0, mark.commands) };
-    const from = last !== undefined && canResume(last.following, inputs, mark) ? last.following.run : undefined;
-    const first = replayToMark(inputs, mark, from);
-    const following = first.check === "other" ? replayToMark(inputs, mark) : first;
-    this.#last = { followed, following };
-    return following;
+    this.#lastResult = undefined;
+    const { link, mark } = followedRun;
+    const decoded = this.#decodeInputs(link);
+    const inputs = { ...decoded, commands: decoded.commands.slice(0, mark.commands) };
+    const from =
+      lastResult !== undefined && canResume(lastResult.following, inputs, mark) ? lastResult.following.run : undefined;
+    const firstAttempt = replayToMark(inputs, mark, from);
+    const result = firstAttempt.check === "other" ? replayToMark(inputs, mark) : firstAttempt;
+    this.#lastResult = { followed: followedRun, following: result };
+    return result;
   }
 
   #decodeInputs(link: string): RunInputs {
     if (this.#log?.link !== link) {
-      const read = readLink(link);
-      if (!read.ok) throw new Error(read.problem);
-      this.#log = { link, inputs: read.content.inputs };
+      const linkResult = readLink(link);
+      if (!linkResult.ok) throw new Error(linkResult.problem);
+      this.#log = { link, inputs: linkResult.content.inputs };
     }
     return this.#log.inputs;
   }

@@ -4,12 +4,12 @@ import { type SimulatedExercise, simulateExercise } from "./simulateExercise.ts"
 import { handlePhoneRequest, type PhoneWorkerRequest, type PhoneWorkerResponse } from "./workerProtocol.ts";
 
 const follower = new RunFollower();
-let played: SimulatedExercise | undefined;
+let lastExercise: SimulatedExercise | undefined;
 
 addEventListener("message", async ({ data }: MessageEvent<PhoneWorkerRequest>) => {
   try {
-    played = data.turn && simulateExercise(data.turn, played);
-    postMessage({ ...(await handlePhoneRequest(follower, data)), played } satisfies PhoneWorkerResponse);
+    lastExercise = data.turn && simulateExercise(data.turn, lastExercise);
+    postMessage({ ...(await handlePhoneRequest(follower, data)), played: lastExercise } satisfies PhoneWorkerResponse);
   } catch (error) {
     console.error(error);
     postMessage({ checked: { check: "cannot", hash: null }, screen: undefined } satisfies PhoneWorkerResponse);

@@ -51,40 +51,41 @@ export interface ShopScreen {
 /** The open shop, with the search that this phone has chosen. */
 type ShopVisit = Omit<PhoneShopState, "search"> & { readonly search: string };
 
-function searchReplicas({ state, replicas }: Run, words: string): Promise<SearchComparison> {
+function searchReplicas({ state, replicas }: Run, queryText: string): Promise<SearchComparison> {
   const { workload, cluster } = state.config;
-  const query = embedQuery(workload.dataset, words, workload.embedding);
+  const query = embedQuery(workload.dataset, queryText, workload.embedding);
   if (!query.ok) throw new Error(query.message);
-  const stores: SearchableRun = {
+  const searchableRun: SearchableRun = {
     isExact: cluster.searchIndex === undefined,
-    look: async (id, name, ...about) => queryReplica(present(replicas.get(id), "a running replica"), name, ...about),
+    look: async (id, name, ...args) => queryReplica(present(replicas.get(id), "a running replica"), name, ...args),
   };
-  return compareSearch(state, stores, query.vector, PHONE_SEARCH_RESULT_COUNT);
+  return compareSearch(state, searchableRun, query.vector, PHONE_SEARCH_RESULT_COUNT);
 }
 
 function buildRunFrame({ state, at }: Run): Frame {
-  const travelled = { end: at, fact: state.facts.last, branch: 0 };
+  const extent = { end: at, fact: state.facts.last, branch: 0 };
   return buildFrame(state, {
     runId: 0,
     playing: false,
     playbackRate: 1,
     reachedRate: 0,
     failure: undefined,
-    travelled,
+    travelled: extent,
   });
 }
 
-function buildRow(seen: MarkedResult, { isTold, takesOrders }: ShopVisit): ShopRow {
-  const { item, isShown } = seen;
-  const note = isTold ? getProductNote(seen) : undefined;
-  const place = takesOrders && isShown ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
+function buildRow(result: MarkedResult, { isTold, takesOrders }: ShopVisit): ShopRow {
+  const { item, isShown } = result;
+  const note = isTold ? getProductNote(result) : undefined;
+  const productIndex =
+    takesOrders && isShown ? datasetByName("products").items.findIndex(({ id }) => id === item.id) : -1;
   return {
     name: item.payload.name,
     picture: findProductImage(item.payload),
     price: isShown ? formatProductValue(item.payload) : "",
     note: `${note?.words ?? ""} ${note?.value ?? ""}`.trim(),
-    mark: !isShown ? "absent" : isTold && hasStalePrice(seen) ? "old" : undefined,
-    product: place < 0 ? undefined : place,
+    mark: !isShown ? "absent" : isTold && hasStalePrice(result) ? "old" : undefined,
+    product: productIndex < 0 ? undefined : productIndex,
   };
 }
 
@@ -98,28 +99,28 @@ function buildFooter(
   if (answer === undefined) return `Your client is waiting for ${name}.`;
   if (!isTold) return `Your client reads from ${name}.`;
   if (!answer.isWrong) return `Your client reads from ${name}. These results are correct.`;
-  const lacking = answers.find(({ replicaId }) => replicaId === server)?.behind?.entries ?? 0;
-  if (lacking === 0) return `Your client reads from ${name}. Some of these results are wrong.`;
-  return `${name} is missing ${plural(lacking, "write")}, so your results are stale.`;
+  const missingEntries = answers.find(({ replicaId }) => replicaId === server)?.behind?.entries ?? 0;
+  if (missingEntries === 0) return `Your client reads from ${name}. Some of these results are wrong.`;
+  return `${name} is missing ${plural(missingEntries, "write")}, so your results are stale.`;
 }
 
-/** Builds the shop as phone `number` sees it at the current time of `run`. */
-export async function buildShopScreen(run: Run, number: number, visit: ShopVisit): Promise<ShopScreen> {
-  const shop = clientForPhone(number, run.state.config.workload);
+/** Builds the shop as phone `phoneNumber` sees it at the current time of `run`. */
+export async function buildShopScreen(run: Run, phoneNumber: number, visit: ShopVisit): Promise<ShopScreen> {
+  const clientId = clientForPhone(phoneNumber, run.state.config.workload);
   const comparison = await searchReplicas(run, visit.search);
-  const sight = getClientResults(buildRunFrame(run), comparison, shop);
-  const order = buildOrderCard(run, number);
-  const rows = (sight.answer?.products ?? [])
+  const clientResults = getClientResults(buildRunFrame(run), comparison, clientId);
+  const order = buildOrderCard(run, phoneNumber);
+  const rows = (clientResults.answer?.products ?? [])
     .filter(({ isShown }) => isShown || visit.isTold)
-    .map((seen) => buildRow(seen, { ...visit, takesOrders: visit.takesOrders && order === undefined }));
+    .map((result) => buildRow(result, { ...visit, takesOrders: visit.takesOrders && order === undefined }));
   return {
-    name: capitalize(formatClientName(shop)),
+    name: capitalize(formatClientName(clientId)),
     order,
     searches: PHONE_SEARCHES,
     search: visit.search,
     rows,
-    nothing: rows.length > 0 ? "" : sight.answer === undefined ? "No response." : "Nothing found.",
-    server: sight.replicaId === undefined ? "" : nameOf(sight.replicaId),
-    foot: buildFooter(sight, comparison, visit.isTold),
+    nothing: rows.length > 0 ? "" : clientResults.answer === undefined ? "No response." : "Nothing found.",
+    server: clientResults.replicaId === undefined ? "" : nameOf(clientResults.replicaId),
+    foot: buildFooter(clientResults, comparison, visit.isTold),
   };
 }

@@ -24,16 +24,16 @@ export interface SimulatedExercise extends ExerciseOutcome, Pick<ExerciseRequest
   readonly sketches: readonly ClusterSketch[];
 }
 
-/** Computes the run, unless `last` is that run. Throws if the link cannot be read. */
-export function simulateExercise({ turn, press }: ExerciseRequest, last?: SimulatedExercise): SimulatedExercise {
-  if (last?.id === turn.id && deepEqual(last.press, press)) return last;
-  const read = readLink(turn.link);
-  if (!read.ok) throw new Error(read.problem);
-  const placed = { ...turn, inputs: read.content.inputs, from: micros(turn.from) };
-  const inputs = press === undefined ? placed.inputs : inputsWithPress(placed, press);
+/** Computes the run, unless `previous` is that run. Throws if the link cannot be read. */
+export function simulateExercise({ turn, press }: ExerciseRequest, previous?: SimulatedExercise): SimulatedExercise {
+  if (previous?.id === turn.id && deepEqual(previous.press, press)) return previous;
+  const linkResult = readLink(turn.link);
+  if (!linkResult.ok) throw new Error(linkResult.problem);
+  const scheduled = { ...turn, inputs: linkResult.content.inputs, from: micros(turn.from) };
+  const inputs = press === undefined ? scheduled.inputs : inputsWithPress(scheduled, press);
   const sketches: ClusterSketch[] = [];
   const dataset = datasetByName(inputs.config.workload.dataset);
-  const outcome = computeExerciseOutcome(inputs, dataset, toMeasurementPlan(placed), (state) =>
+  const outcome = computeExerciseOutcome(inputs, dataset, toMeasurementPlan(scheduled), (state) =>
     sketches.push(sketchCluster(state)),
   );
   return { id: turn.id, press, sketches, ...outcome };

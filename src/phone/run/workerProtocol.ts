@@ -26,10 +26,10 @@ export interface PhoneWorkerResponse {
 
 export async function handlePhoneRequest(
   follower: RunFollower,
-  { run: followed, number, shop, search }: PhoneWorkerRequest,
+  { run: followedRun, number, shop, search }: PhoneWorkerRequest,
 ): Promise<PhoneWorkerResponse> {
-  const { run, check } = follower.follow(followed);
-  const checked = check && { check, hash: followed.mark.stand?.hash ?? null };
-  if (shop === null || !hasProductClients(run.state.config.workload)) return { checked, screen: undefined };
-  return { checked, screen: await buildShopScreen(run, number, { ...shop, search: search ?? shop.search }) };
+  const { run, check } = follower.follow(followedRun);
+  const hashCheck = check && { check, hash: followedRun.mark.stand?.hash ?? null };
+  if (shop === null || !hasProductClients(run.state.config.workload)) return { checked: hashCheck, screen: undefined };
+  return { checked: hashCheck, screen: await buildShopScreen(run, number, { ...shop, search: search ?? shop.search }) };
 }

@@ -17,16 +17,19 @@ const MAP_ENTRY = /[{,]\s*(?:'((?:[^']|'')+)'|"([^"\\]+)"|([\w-]+))\s*:\s*['"]?(
 function parseFactors(text: string): Factors {
   if (text.replace(MAP_ENTRY, "") !== "}") return [];
   return [...text.matchAll(MAP_ENTRY)]
-    .map(([, cql, json, bare = "", copies]) => [cql?.replaceAll("''", "'") ?? json ?? bare, Number(copies)] as const)
+    .map(
+      ([, cql, json, unquotedName = "", factor]) =>
+        [cql?.replaceAll("''", "'") ?? json ?? unquotedName, Number(factor)] as const,
+    )
     .filter(([name]) => name !== "class");
 }
 
 function formatFactors(factors: Factors): string {
-  return `{${factors.map(([name, copies]) => `'${name.replaceAll("'", "''")}': ${copies}`).join(", ")}}`;
+  return `{${factors.map(([name, factor]) => `'${name.replaceAll("'", "''")}': ${factor}`).join(", ")}}`;
 }
 
 function sumFactors(factors: Factors): number {
-  return factors.reduce((sum, [, copies]) => sum + copies, 0);
+  return factors.reduce((sum, [, factor]) => sum + factor, 0);
 }
 
 const REPLICATION_FORMAT: ValueFormat<number | string> = {
@@ -35,7 +38,7 @@ const REPLICATION_FORMAT: ValueFormat<number | string> = {
     if (/^\d+$/.test(text)) return FACTOR.parse(text);
     const factors = parseFactors(text);
     const isPlain = factors.some(([name]) => name === "replication_factor");
-    const hasCounts = factors.length > 0 && factors.every(([, copies]) => Number.isInteger(copies) && copies > 0);
+    const hasCounts = factors.length > 0 && factors.every(([, factor]) => Number.isInteger(factor) && factor > 0);
     if (!hasCounts || (isPlain && factors.length > 1)) return { problem: `must be ${REPLICATION_FORMAT.accepts}` };
     const total = FACTOR.parse(String(sumFactors(factors)));
     return isPlain || "problem" in total ? total : { value: formatFactors(factors) };
@@ -69,8 +72,8 @@ const REPLICATION: SettingGroup<{ replication_factor: number | string }> = {
   write: ({ replication_factor: value }) => {
     if (typeof value === "number") return { "cluster.replicas": value };
     const factors = parseFactors(value);
-    const unplaced = replicaIds(sumFactors(factors)).map(nameOf);
-    const regions = factors.map(([name, copies]) => ({ name, replicas: unplaced.splice(0, copies) }));
+    const unplacedReplicas = replicaIds(sumFactors(factors)).map(nameOf);
+    const regions = factors.map(([name, factor]) => ({ name, replicas: unplacedReplicas.splice(0, factor) }));
     return { "cluster.replicas": sumFactors(factors), "cluster.regions": regions };
   },
   print: ({ replication_factor: value }) =>
@@ -165,7 +168,7 @@ const HINTS: SettingGroup<{ hinted_handoff_enabled: boolean }> = {
 export const CASSANDRA_SETTINGS: SettingTable = {
   groups: [REPLICATION, WRITES, HINTS],
   // A shard stands for one node's token ranges. If every node has all of them, they behave as one.
-  countShards: (nodes, copies) => (nodes === copies ? 1 : nodes),
+  countShards: (nodes, replicaCount) => (nodes === replicaCount ? 1 : nodes),
   fixed: [
     {
       name: "max_hint_window",

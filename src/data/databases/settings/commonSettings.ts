@@ -16,21 +16,21 @@ import { oneOfWords, wholeNumber } from "./settingValues.ts";
 
 type Details = Pick<Setting<number>, "prefix" | "default" | "caveats">;
 
-/** `uncounted` is 1 if the database leaves the leader out of the number. */
-export function defineReplicaCount(name: string, details: Details, uncounted = 0): SettingGroup {
+/** `uncountedReplicas` is 1 if the database leaves the leader out of the number. */
+export function defineReplicaCount(name: string, details: Details, uncountedReplicas = 0): SettingGroup {
   return {
     label: "Replicas",
     settings: {
       [name]: {
         ...details,
-        about: uncounted === 0 ? "Copies of each item." : "Copies besides the primary.",
-        format: wholeNumber("count", { min: 1 - uncounted, simulatedMax: MAX_REPLICAS - uncounted }),
+        about: uncountedReplicas === 0 ? "Copies of each item." : "Copies besides the primary.",
+        format: wholeNumber("count", { min: 1 - uncountedReplicas, simulatedMax: MAX_REPLICAS - uncountedReplicas }),
         options: ["cluster.replicas"],
-        ...(uncounted > 0 && { formula: `${name} + ${uncounted}` }),
+        ...(uncountedReplicas > 0 && { formula: `${name} + ${uncountedReplicas}` }),
       },
     },
-    read: ({ cluster }) => ({ values: { [name]: cluster.replicaCount - uncounted } }),
-    write: (values) => ({ "cluster.replicas": Number(values[name]) + uncounted }),
+    read: ({ cluster }) => ({ values: { [name]: cluster.replicaCount - uncountedReplicas } }),
+    write: (values) => ({ "cluster.replicas": Number(values[name]) + uncountedReplicas }),
   };
 }
 
@@ -46,14 +46,14 @@ export function defineShardCount(name: string, details: Details, limit: { readon
 
 /** For a database whose writes wait for every healthy replica: how many there must be. Undefined if writes do not. */
 export function countRequiredReplicas(cluster: ClusterConfig): number | undefined {
-  const copies = replicasToAcknowledge(cluster);
-  if (hasController(cluster)) return copies === cluster.replicaCount ? minimumInSync(cluster) : undefined;
-  return copies > 1 ? copies : undefined;
+  const requiredCopies = replicasToAcknowledge(cluster);
+  if (hasController(cluster)) return requiredCopies === cluster.replicaCount ? minimumInSync(cluster) : undefined;
+  return requiredCopies > 1 ? requiredCopies : undefined;
 }
 
-export function checkEnoughReplicas(needed: number, { cluster }: MappedConfig): string | undefined {
-  if (needed <= cluster.replicaCount) return undefined;
-  return `Every write would need ${needed} replicas, but the cluster has only ${plural(cluster.replicaCount, "replica")}. Change this setting, or add replicas.`;
+export function checkEnoughReplicas(requiredReplicas: number, { cluster }: MappedConfig): string | undefined {
+  if (requiredReplicas <= cluster.replicaCount) return undefined;
+  return `Every write would need ${requiredReplicas} replicas, but the cluster has only ${plural(cluster.replicaCount, "replica")}. Change this setting, or add replicas.`;
 }
 
 interface SearchTarget extends Pick<Setting<string>, "about" | "default" | "caveats"> {
@@ -68,21 +68,21 @@ interface SearchTarget extends Pick<Setting<string>, "about" | "default" | "cave
 /** The client's setting that decides where searches go. */
 export function defineSearchTarget(name: string, target: SearchTarget): SettingGroup {
   const { policies, approximated = [], note, print, ...details } = target;
-  const words = Object.keys(policies);
-  const formula = groupBy(words, (word) => `${policies[word]}`)
-    .map((same) => `${policies[same[0]]} for ${formatList(same, "or")}`)
+  const policyNames = Object.keys(policies);
+  const formula = groupBy(policyNames, (word) => `${policies[word]}`)
+    .map((synonyms) => `${policies[synonyms[0]]} for ${formatList(synonyms, "or")}`)
     .join("; ");
   return {
     label: "Read",
     form: "main",
-    settings: { [name]: { ...details, format: oneOfWords(words), options: ["cluster.readPolicy"], formula } },
+    settings: { [name]: { ...details, format: oneOfWords(policyNames), options: ["cluster.readPolicy"], formula } },
     note,
     approximate: (values) =>
       approximated.includes(`${values[name]}`)
         ? `With ${name}=${values[name]}, the simulation lets any replica answer, including the leader.`
         : undefined,
     read: ({ cluster }) => {
-      const word = words.find((one) => policies[one] === effectiveReadPolicy(cluster));
+      const word = policyNames.find((candidate) => policies[candidate] === effectiveReadPolicy(cluster));
       return word === undefined ? undefined : { values: { [name]: word } };
     },
     write: (values) => ({ "cluster.readPolicy": policies[`${values[name]}`] }),
@@ -97,13 +97,15 @@ export function countLevel(level: Level, replicas: number): number {
 }
 
 /** The level of the cluster's writes. Of several that fit, the level that still fits after adding a replica. */
-export function findWriteLevel<Known extends Level>(
-  levels: readonly Known[],
+export function findWriteLevel<KnownLevel extends Level>(
+  levels: readonly KnownLevel[],
   cluster: ClusterConfig,
   groupSizes: readonly number[] = [cluster.replicaCount],
-): Known | undefined {
-  const copies = replicasToAcknowledge(cluster);
-  const fitting = levels.filter((level) => groupSizes.every((size) => countLevel(level, size) === copies));
-  const preferred = { asynchronous: "ONE", synchronous: "ALL", quorum: "QUORUM", leaderless: "QUORUM" }[cluster.mode];
-  return fitting.find((level) => level === preferred) ?? fitting.at(-1);
+): KnownLevel | undefined {
+  const requiredCopies = replicasToAcknowledge(cluster);
+  const matches = levels.filter((level) => groupSizes.every((size) => countLevel(level, size) === requiredCopies));
+  const preferredLevel = { asynchronous: "ONE", synchronous: "ALL", quorum: "QUORUM", leaderless: "QUORUM" }[
+    cluster.mode
+  ];
+  return matches.find((level) => level === preferredLevel) ?? matches.at(-1);
 }

@@ -9,7 +9,7 @@ const TIMEOUT = "election-timeout";
 const MIN_HEARTBEATS = 5;
 const RULE = `The ${TIMEOUT} must be at least ${MIN_HEARTBEATS} times the ${HEARTBEAT}.`;
 
-const TUNING: SettingCaveat = {
+const TUNING_CAVEAT: SettingCaveat = {
   text: "Give all members the same timings, and keep election-timeout at least ten times the round trip between them. A slow disk can also cause elections.",
   source: "https://etcd.io/docs/v3.5/tuning/",
 };
@@ -24,7 +24,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
       format: wholeNumber("milliseconds", { min: 1, max: 10_000 }),
       default: 100,
       options: ["cluster.heartbeatInterval"],
-      caveats: [TUNING],
+      caveats: [TUNING_CAVEAT],
     },
     [TIMEOUT]: {
       otherNames: ["ETCD_ELECTION_TIMEOUT"],
@@ -33,7 +33,7 @@ const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>>
       default: 1_000,
       options: ["cluster.electionTimeout"],
       formula: "1 to 2 times election-timeout, minus heartbeat-interval",
-      caveats: [TUNING],
+      caveats: [TUNING_CAVEAT],
     },
   },
   note: RULE,

@@ -69,9 +69,9 @@ const DETECTION_TIME = {
 
 /** Several counts give the same total. This is the default count, or else the smallest that has a valid timeout. */
 function chooseRetryCount(total: number, interval: number): number {
-  const counts = [DEFAULT_RETRY_COUNT, ...Array.from({ length: MAX_RETRY_COUNT }, (_, at) => at + 1)];
-  const fits = (each: number): boolean =>
-    Number.isInteger(each) && each > interval && each <= interval + MAX_TIMEOUT_MS;
+  const counts = [DEFAULT_RETRY_COUNT, ...Array.from({ length: MAX_RETRY_COUNT }, (_, index) => index + 1)];
+  const fits = (retryCount: number): boolean =>
+    Number.isInteger(retryCount) && retryCount > interval && retryCount <= interval + MAX_TIMEOUT_MS;
   return counts.find((count) => fits(total / count)) ?? 1;
 }
 
@@ -146,7 +146,7 @@ const REFRESH: SettingGroup<{ refresh_interval: number }> = {
   write: (values) => ({ "cluster.refreshInterval": durationOfMillis(values.refresh_interval) }),
 };
 
-const HEALING: SettingGroup<{ delayed_timeout: number }> = {
+const HEALING_SETTINGS: SettingGroup<{ delayed_timeout: number }> = {
   label: "Healing",
   settings: {
     delayed_timeout: {
@@ -188,7 +188,7 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
     READS,
     FAULT_DETECTION,
     REFRESH,
-    HEALING,
+    HEALING_SETTINGS,
   ],
   countShards: () => 1,
   fixed: [

@@ -62,10 +62,10 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
     const retry_timeout = toSeconds(micros(lease - pingInterval));
     return { values: { ttl: toSeconds(failoverAfter), loop_wait: toSeconds(pingInterval), retry_timeout } };
   },
-  correct: (given) => {
-    const ttl = Math.max(MINIMUM.ttl, given.ttl);
-    const wantedRetry = Math.max(MINIMUM.retry_timeout, given.retry_timeout);
-    const loop_wait = Math.max(MINIMUM.loop_wait, Math.min(given.loop_wait, ttl - 2 * wantedRetry));
+  correct: (enteredValues) => {
+    const ttl = Math.max(MINIMUM.ttl, enteredValues.ttl);
+    const wantedRetry = Math.max(MINIMUM.retry_timeout, enteredValues.retry_timeout);
+    const loop_wait = Math.max(MINIMUM.loop_wait, Math.min(enteredValues.loop_wait, ttl - 2 * wantedRetry));
     const retry_timeout = Math.min(wantedRetry, Math.floor((ttl - loop_wait) / 2));
     return { values: { ttl, loop_wait, retry_timeout }, rule: TIMING_RULE };
   },
@@ -131,14 +131,14 @@ const WRITES: SettingGroup<{
   note: "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.",
   read: ({ cluster }) => {
     if (!hasController(cluster)) return undefined;
-    const [copies, least] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
+    const [requiredCopies, minInSync] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
     return {
       values: {
-        synchronous_mode: copies > 1 || (cluster.replicaCount === 1 && cluster.mode !== "asynchronous"),
-        synchronous_node_count: Math.max(1, copies - 1),
-        synchronous_mode_strict: least > 1,
+        synchronous_mode: requiredCopies > 1 || (cluster.replicaCount === 1 && cluster.mode !== "asynchronous"),
+        synchronous_node_count: Math.max(1, requiredCopies - 1),
+        synchronous_mode_strict: minInSync > 1,
       },
-      mismatch: least > 2 ? `Strict mode requires only two replicas in sync, not ${least}.` : undefined,
+      mismatch: minInSync > 2 ? `Strict mode requires only two replicas in sync, not ${minInSync}.` : undefined,
     };
   },
   listActive: (values) => (values.synchronous_mode ? Object.keys(values) : ["synchronous_mode"]),
@@ -192,7 +192,7 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
     return rows === undefined ? undefined : { values: { maximum_lag_on_failover: Math.round(rows * ROW_BYTES) } };
   },
   listAlternatives: ({ maximum_lag_on_failover: bytes }) =>
-    [Math.floor(bytes / 16), 16 * bytes].map((other) => ({ maximum_lag_on_failover: other })),
+    [Math.floor(bytes / 16), 16 * bytes].map((otherBytes) => ({ maximum_lag_on_failover: otherBytes })),
   write: (values) => ({ "cluster.controller.maxFailoverLag": Math.round(values.maximum_lag_on_failover / ROW_BYTES) }),
 };
 

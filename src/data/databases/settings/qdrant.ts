@@ -36,7 +36,7 @@ const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
   write: (values) => ({ "cluster.controller.minInSync": values.write_consistency_factor }),
 };
 
-const ORDERING: SettingGroup<{ ordering: string }> = {
+const ORDERING_SETTINGS: SettingGroup<{ ordering: string }> = {
   label: "Failover",
   settings: {
     ordering: {
@@ -67,7 +67,7 @@ export const QDRANT_SETTINGS: SettingTable = {
     defineReplicaCount("replication_factor", { default: 1, caveats: [MANUAL_COPIES] }),
     defineShardCount("shard_number", {}),
     WRITES,
-    ORDERING,
+    ORDERING_SETTINGS,
   ],
   countShards: (nodes) => nodes,
   fixed: [

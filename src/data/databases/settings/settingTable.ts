@@ -92,7 +92,7 @@ export interface SettingTable {
   /** The groups that set the cluster's size come first. */
   readonly groups: readonly SettingGroup[];
   /** The default number of shards. Absent if every node holds a copy of all data. */
-  readonly countShards?: (nodes: number, copies: number) => number;
+  readonly countShards?: (nodes: number, replicaCount: number) => number;
   /** Well-known settings that are refused, each with what it would change. */
   readonly notSimulated: Readonly<Record<string, string>>;
   /** For some of those settings, the one value that the simulation has, and therefore accepts. */
@@ -120,45 +120,48 @@ export function listRows(...groups: readonly SettingGroup[]): readonly SettingRo
 }
 
 /** Accepts a name with all, some or none of its prefix, and a flag with its hyphens. */
-function matchesName({ name, prefix = "", otherNames = [] }: SettingName, given: string, section = ""): boolean {
-  const dotted = `.${given.replace(/^--/, "")}`;
-  return (dotted.endsWith(`.${name}`) && `.${section}${prefix}${name}`.endsWith(dotted)) || otherNames.includes(given);
+function matchesName({ name, prefix = "", otherNames = [] }: SettingName, enteredName: string, section = ""): boolean {
+  const dottedName = `.${enteredName.replace(/^--/, "")}`;
+  return (
+    (dottedName.endsWith(`.${name}`) && `.${section}${prefix}${name}`.endsWith(dottedName)) ||
+    otherNames.includes(enteredName)
+  );
 }
 
-export function findRow({ groups, section }: SettingTable, given: string): SettingRow | undefined {
-  return listRows(...groups).find((row) => matchesName(row, given, section));
+export function findRow({ groups, section }: SettingTable, enteredName: string): SettingRow | undefined {
+  return listRows(...groups).find((row) => matchesName(row, enteredName, section));
 }
 
-export function findFixed({ fixed = [], section }: SettingTable, given: string): FixedSetting | undefined {
-  return fixed.find((setting) => matchesName(setting, given, section));
+export function findFixed({ fixed = [], section }: SettingTable, enteredName: string): FixedSetting | undefined {
+  return fixed.find((setting) => matchesName(setting, enteredName, section));
 }
 
-export function hasFixedValue({ value, format }: FixedSetting, given: unknown): boolean {
+export function hasFixedValue({ value, format }: FixedSetting, enteredValue: unknown): boolean {
   const { parse } = format ?? (typeof value === "boolean" ? ON_OR_OFF : oneOfWords([`${value}`]));
-  return typeof given !== "object" && deepEqual(parse(`${given}`.trim()), parse(`${value}`));
+  return typeof enteredValue !== "object" && deepEqual(parse(`${enteredValue}`.trim()), parse(`${value}`));
 }
 
 /** What a setting that is not simulated would change. Undefined for any other name. */
-export function findNotSimulated({ notSimulated }: SettingTable, given: string): string | undefined {
-  return Object.entries(notSimulated).find(([name]) => `.${given.replace(/^--/, "")}`.endsWith(`.${name}`))?.[1];
+export function findNotSimulated({ notSimulated }: SettingTable, enteredName: string): string | undefined {
+  return Object.entries(notSimulated).find(([name]) => `.${enteredName.replace(/^--/, "")}`.endsWith(`.${name}`))?.[1];
 }
 
-export function parseSetting({ format, notSimulated = {} }: Setting, given: unknown): ParsedValue<SettingValue> {
-  const text = typeof given === "string" ? given.trim() : JSON.stringify(given);
+export function parseSetting({ format, notSimulated = {} }: Setting, enteredValue: unknown): ParsedValue<SettingValue> {
+  const text = typeof enteredValue === "string" ? enteredValue.trim() : JSON.stringify(enteredValue);
   const refused = Object.entries(notSimulated).find(([word]) => word.toLowerCase() === text.toLowerCase());
   return refused ? { problem: `cannot be simulated with the value ${refused[0]}. ${refused[1]}` } : format.parse(text);
 }
 
-/** Different values can give the same options, such as QUORUM and ALL with two replicas, so `entered` comes first. */
+/** Different values can give the same options, such as QUORUM and ALL with two replicas, so `enteredValues` comes first. */
 export function readGroup(
   group: SettingGroup,
   config: MappedConfig,
-  entered: SettingValues,
+  enteredValues: SettingValues,
 ): SettingReading | undefined {
-  const reading = group.read(config);
-  if (reading === undefined || "none" in reading) return reading;
-  const values = Object.entries(reading.values).map(([name, value]) => [name, entered[name] ?? value]);
-  return { ...reading, values: Object.fromEntries(values) };
+  const groupReading = group.read(config);
+  if (groupReading === undefined || "none" in groupReading) return groupReading;
+  const values = Object.entries(groupReading.values).map(([name, value]) => [name, enteredValues[name] ?? value]);
+  return { ...groupReading, values: Object.fromEntries(values) };
 }
 
 /** The group's settings that matter, with their values as a user would enter them. */
@@ -176,12 +179,12 @@ export function spellValues(group: SettingGroup, values: SettingValues): Setting
 export function readSettings(
   groups: readonly SettingGroup[],
   config: MappedConfig,
-  entered: SettingValues = {},
+  enteredValues: SettingValues = {},
 ): SettingValues {
   return Object.fromEntries(
     groups.flatMap((group) => {
-      const reading = readGroup(group, config, entered);
-      return reading && "values" in reading ? Object.entries(spellValues(group, reading.values)) : [];
+      const groupReading = readGroup(group, config, enteredValues);
+      return groupReading && "values" in groupReading ? Object.entries(spellValues(group, groupReading.values)) : [];
     }),
   );
 }
@@ -193,37 +196,37 @@ export function formatAssignments(values: SettingValues): string {
     .join(", ");
 }
 
-export function pickChanged(values: SettingValues, before: SettingValues): SettingValues {
-  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== before[name]));
+export function pickChanged(values: SettingValues, previousValues: SettingValues): SettingValues {
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== previousValues[name]));
 }
 
 /** Why the database would not run with exactly these values. */
 export function explainRefusal(group: SettingGroup, values: SettingValues, config: MappedConfig): string | undefined {
-  const spelled = spellValues(group, values);
+  const settingTexts = spellValues(group, values);
   const [outOfRange] = listRows(group).flatMap((row) => {
-    const parsed = row.name in spelled && parseSetting(row, spelled[row.name]);
+    const parsed = row.name in settingTexts && parseSetting(row, settingTexts[row.name]);
     return parsed && "problem" in parsed ? `The setting ${row.name} ${parsed.problem.replace(/\.$/, "")}.` : [];
   });
-  const corrected = group.correct?.(values, config);
-  const changes = formatAssignments(pickChanged(corrected?.values ?? {}, values));
-  const correction = corrected && changes !== "" ? `${corrected.rule} It would use ${changes}.` : undefined;
+  const correctedValues = group.correct?.(values, config);
+  const changes = formatAssignments(pickChanged(correctedValues?.values ?? {}, values));
+  const correction = correctedValues && changes !== "" ? `${correctedValues.rule} It would use ${changes}.` : undefined;
   const reason = outOfRange ?? correction ?? group.check?.(values, config);
-  return reason && `The options correspond to ${formatAssignments(spelled)}. ${reason}`;
+  return reason && `The options correspond to ${formatAssignments(settingTexts)}. ${reason}`;
 }
 
 /** True if the database accepts values of this group that give exactly the cluster's options. */
 export function describesExactly(group: SettingGroup, config: MappedConfig): boolean {
-  const reading = group.read(config);
-  if (reading === undefined || "none" in reading) return false;
-  return (reading.mismatch ?? explainRefusal(group, reading.values, config)) === undefined;
+  const groupReading = group.read(config);
+  if (groupReading === undefined || "none" in groupReading) return false;
+  return (groupReading.mismatch ?? explainRefusal(group, groupReading.values, config)) === undefined;
 }
 
 /** The options of the cluster that this group determines. Empty if the group has no values for the cluster. */
 export function listMappedOptions(group: SettingGroup, config: MappedConfig): readonly string[] {
-  const reading = group.read(config);
-  if (reading === undefined || "none" in reading) return [];
-  const derived = reading.mismatch === undefined ? Object.keys(group.write(reading.values, config)) : [];
-  return [...listRows(group).flatMap(({ options }) => options), ...derived];
+  const groupReading = group.read(config);
+  if (groupReading === undefined || "none" in groupReading) return [];
+  const derivedNames = groupReading.mismatch === undefined ? Object.keys(group.write(groupReading.values, config)) : [];
+  return [...listRows(group).flatMap(({ options }) => options), ...derivedNames];
 }
 
 /** A duration for a scenario file. */

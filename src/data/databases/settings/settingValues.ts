@@ -46,8 +46,8 @@ function createNumberFormat(
     accepts,
     parse: (text) => {
       const [, amount = "", suffix = ""] = /^(\d+(?:,\d{3})*(?:\.\d+)?) ?([a-z]{0,3})$/.exec(text.toLowerCase()) ?? [];
-      const scaled = Number.parseFloat(amount.replaceAll(",", "")) * (suffixes[suffix] ?? Number.NaN);
-      const value = Number((scaled / (suffixes[""] ?? 1)).toFixed(6));
+      const scaledValue = Number.parseFloat(amount.replaceAll(",", "")) * (suffixes[suffix] ?? Number.NaN);
+      const value = Number((scaledValue / (suffixes[""] ?? 1)).toFixed(6));
       if (!Number.isInteger(value) || value < min || value > (max ?? value)) return { problem: `must be ${accepts}` };
       if (simulatedMax === undefined || value <= simulatedMax) return { value };
       return { problem: `can be simulated only up to ${formatLimit(simulatedMax)}` };
@@ -87,13 +87,13 @@ export const YES_OR_NO: ValueFormat<boolean> = {
   spell: (value) => (value ? "yes" : "no"),
 };
 
-export function oneOfWords<const Word extends string>(words: readonly Word[]): ValueFormat<Word> {
-  const accepts = formatList(words, "or");
+export function oneOfWords<const Word extends string>(allowedWords: readonly Word[]): ValueFormat<Word> {
+  const accepts = formatList(allowedWords, "or");
   return {
     accepts,
-    choices: words,
+    choices: allowedWords,
     parse: (text) => {
-      const value = words.find((word) => word.toLowerCase() === text.toLowerCase());
+      const value = allowedWords.find((word) => word.toLowerCase() === text.toLowerCase());
       return value === undefined ? { problem: `must be ${accepts}` } : { value };
     },
   };

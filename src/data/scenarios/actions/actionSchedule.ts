@@ -52,24 +52,24 @@ function firstOf({ at, every = ZERO }: Occasion): Micros {
 }
 
 /** Estimated number of occurrences of an action, and of those that end it: a list of all might not fit into memory. */
-function countOf(when: Occasion, until: Micros): number {
-  const { every, times = Number.POSITIVE_INFINITY } = when;
-  const first = firstOf(when);
-  if (first > until) return 0;
-  const count = every === undefined ? 1 : Math.min(times, (until - first) / every);
-  return when.for === undefined ? count : 2 * count;
+function countOf(timing: Occasion, endTime: Micros): number {
+  const { every, times = Number.POSITIVE_INFINITY } = timing;
+  const firstTime = firstOf(timing);
+  if (firstTime > endTime) return 0;
+  const count = every === undefined ? 1 : Math.min(times, (endTime - firstTime) / every);
+  return timing.for === undefined ? count : 2 * count;
 }
 
 /** Reports the action at which the run exceeds `MAX_ACTIONS`. */
 export function checkActionLimit(
   actions: readonly ActionFile[],
-  until: Micros,
+  endTime: Micros,
   zones: ZoneCandidates,
 ): ScenarioProblem | undefined {
   let count = 0;
   const position = actions.findIndex((action) => {
     const links = "from" in action ? expandZones(action, zones).length : 1;
-    count += links * countOf(actionTimingCodec.read(action), until);
+    count += links * countOf(actionTimingCodec.read(action), endTime);
     return count > MAX_ACTIONS;
   });
   if (position < 0) return undefined;
@@ -79,10 +79,10 @@ export function checkActionLimit(
 
 /** An unlabelled action uses its index as its label, or an unused number if that label is taken. */
 function defaultLabels(actions: readonly ActionFile[]): (position: number) => number {
-  const taken = new Set(actions.map((action) => ("label" in action ? action.label : undefined)));
-  let free = actions.length;
-  while (taken.has(free)) free += 1;
-  return (position) => (taken.has(position) ? free : position);
+  const usedLabels = new Set(actions.map((action) => ("label" in action ? action.label : undefined)));
+  let nextFreeLabel = actions.length;
+  while (usedLabels.has(nextFreeLabel)) nextFreeLabel += 1;
+  return (position) => (usedLabels.has(position) ? nextFreeLabel : position);
 }
 
 /** The action that ends a fault on the same target; undefined for any other action. */
@@ -131,37 +131,39 @@ export function expandActionSchedule(
   const { until, inclusive, goesOn = false } = end;
   const isBefore = (at: Micros) => (inclusive ? at <= until : at < until);
   const labelOf = defaultLabels(actions);
-  const found: Occurrence[] = [];
-  let last = actions.reduce((most, { starts = 0 }) => Math.max(most, starts), 0);
-  const all = actions.flatMap((action, position) => expandZones(action, zones).map((one) => ({ ...one, position })));
-  for (const { position, file, conditions, since } of all) {
-    const when = actionTimingCodec.read(file);
-    const { every, times = Number.POSITIVE_INFINITY, for: lasts = ZERO, starts, ends } = when;
-    const beside = { file, position, label: labelOf(position), ifInZone: when.ifInZone ?? conditions };
+  const occurrences: Occurrence[] = [];
+  let lastFaultNumber = actions.reduce((highest, { starts = 0 }) => Math.max(highest, starts), 0);
+  const expandedActions = actions.flatMap((action, position) =>
+    expandZones(action, zones).map((expanded) => ({ ...expanded, position })),
+  );
+  for (const { position, file, conditions, since } of expandedActions) {
+    const timing = actionTimingCodec.read(file);
+    const { every, times = Number.POSITIVE_INFINITY, for: duration = ZERO, starts, ends } = timing;
+    const sharedFields = { file, position, label: labelOf(position), ifInZone: timing.ifInZone ?? conditions };
     const action = form.read(file);
-    const over = endOf(file);
-    const given = { ...(starts === undefined ? {} : { starts }), ...(ends === undefined ? {} : { ends }) };
-    let at = firstOf(when);
+    const ending = endOf(file);
+    const faultNumbers = { ...(starts === undefined ? {} : { starts }), ...(ends === undefined ? {} : { ends }) };
+    let at = firstOf(timing);
     for (let count = 0; isBefore(at) && count < times; count += 1) {
-      if (over?.isFault === true) last += 1;
-      const id = found.length;
-      const mark = (isEnd: boolean) => (over?.isFault === false ? { temporary: { id, isEnd } } : {});
+      if (ending?.isFault === true) lastFaultNumber += 1;
+      const id = occurrences.length;
+      const temporaryMark = (isEnd: boolean) => (ending?.isFault === false ? { temporary: { id, isEnd } } : {});
       if (at >= since)
-        found.push({
-          ...beside,
-          ...mark(false),
+        occurrences.push({
+          ...sharedFields,
+          ...temporaryMark(false),
           at,
           action,
-          numbers: over?.isFault === true ? { starts: last } : given,
+          numbers: ending?.isFault === true ? { starts: lastFaultNumber } : faultNumbers,
         });
-      const endAt = after(at, lasts);
-      if (at >= since && over !== undefined && (goesOn || isBefore(endAt))) {
-        const numbers = over.isFault ? { ends: last } : {};
-        found.push({ ...beside, ...mark(true), at: endAt, action: over.action, numbers });
+      const endAt = after(at, duration);
+      if (at >= since && ending !== undefined && (goesOn || isBefore(endAt))) {
+        const numbers = ending.isFault ? { ends: lastFaultNumber } : {};
+        occurrences.push({ ...sharedFields, ...temporaryMark(true), at: endAt, action: ending.action, numbers });
       }
       if (every === undefined) break;
       at = after(at, every);
     }
   }
-  return found.sort((a, b) => a.at - b.at);
+  return occurrences.sort((a, b) => a.at - b.at);
 }

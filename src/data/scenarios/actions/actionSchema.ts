@@ -66,7 +66,7 @@ const controllerTarget = {
 
 const faultNumber = z.optional(integerWithin(1, LAST_LABEL));
 
-const when = {
+const timingFields = {
   /** Virtual time at which the action happens for the first time. */
   at: optionalField(durationCodec),
   /** Time between two occurrences of a repeated action. */
@@ -93,20 +93,20 @@ const when = {
 };
 
 /** The options that every action accepts. */
-export const actionTimingCodec = objectCodec(when);
+export const actionTimingCodec = objectCodec(timingFields);
 
 /**
  * Describes the action `name`, which is a command's `kind` in a run. `read` and `write` convert only its name and
- * `keys`: those in `when` and `beside` do not belong to the command itself.
+ * `keys`: those in `timingFields` and `extraKeys` do not belong to the command itself.
  */
-function verb<Name extends string, Keys extends CodecShape, Beside extends CodecShape>(
+function verb<Name extends string, Keys extends CodecShape, ExtraKeys extends CodecShape>(
   name: Name,
   keys: Keys,
-  beside: Beside,
+  extraKeys: ExtraKeys,
 ) {
   const word = { do: renamedField("kind", z.literal(name)) };
   const { read, write } = objectCodec({ ...word, ...keys });
-  return { check: objectCodec({ ...when, ...word, ...beside, ...keys }).check, read, write };
+  return { check: objectCodec({ ...timingFields, ...word, ...extraKeys, ...keys }).check, read, write };
 }
 
 const plainAction = <Name extends string, Keys extends CodecShape>(name: Name, keys: Keys) => verb(name, keys, {});
@@ -114,7 +114,7 @@ const plainAction = <Name extends string, Keys extends CodecShape>(name: Name, k
 /** One end of a link. A zone is expanded into its machines before the action is read. */
 const endpoint = defineCodec(nonEmptyString, parseMemberName, nameOf);
 
-const named = defineCodec(member.check, parseReplicaName, nameOf);
+const replicaName = defineCodec(member.check, parseReplicaName, nameOf);
 
 /**
  * An action on one replica. "leader" and "random" are resolved when the action runs, and a later action can target the
@@ -128,7 +128,7 @@ const replicaAction = <Name extends string, Keys extends CodecShape>(name: Name,
     /** Replaces `machine`, to target every machine in a zone. */
     zone: z.optional(nonEmptyString),
     label: z.optional(integerWithin(0, LAST_LABEL)),
-    was: optionalField(named),
+    was: optionalField(replicaName),
     ...keys,
   });
 
@@ -145,11 +145,11 @@ const settingAction = <Name extends string, Keys extends CodecShape>(name: Name,
 /** The two spellings of an action that changes settings. Both decode to the kind of the old spelling. */
 function aliasedSettingAction<Name extends AliasedName, Keys extends CodecShape>(name: Name, keys: Keys) {
   const oldName: OldSpelling<Name> = ALIASES[name].old;
-  const [current, old] = [settingAction(name, keys), settingAction(oldName, keys)];
-  const read: typeof old.read = (file) => old.read({ ...file, do: oldName });
+  const [current, legacy] = [settingAction(name, keys), settingAction(oldName, keys)];
+  const read: typeof legacy.read = (file) => legacy.read({ ...file, do: oldName });
   return [
-    { check: current.check, read, write: old.write },
-    { ...old, check: old.check.check(deprecatedSpellingOf(name)) },
+    { check: current.check, read, write: legacy.write },
+    { ...legacy, check: legacy.check.check(deprecatedSpellingOf(name)) },
   ] as const;
 }
 
@@ -158,12 +158,12 @@ function aliasedSettingAction<Name extends AliasedName, Keys extends CodecShape>
  * `setAskAgain` that has `hedgeAfter` into a `setHedgeAfter`.
  */
 function hedgeActions() {
-  const [current, old] = aliasedSettingAction("setHedgeAfter", aliasedField("hedgeAfter", durationCodec));
+  const [current, legacy] = aliasedSettingAction("setHedgeAfter", aliasedField("hedgeAfter", durationCodec));
   const rename = z.overwrite<{ do: string; hedgeAfter?: string | undefined }>((action) =>
     action.hedgeAfter === undefined ? action : { ...action, do: "setHedgeAfter" },
   );
-  const check = old.check.check(rename, z.meta({ required: ["do", "askAgainAfter"] }));
-  return [current, { ...old, check: check as typeof check & z.ZodMiniType<{ askAgainAfter: string }> }] as const;
+  const check = legacy.check.check(rename, z.meta({ required: ["do", "askAgainAfter"] }));
+  return [current, { ...legacy, check: check as typeof check & z.ZodMiniType<{ askAgainAfter: string }> }] as const;
 }
 
 /** A crash command has this field only when it is false. The app always writes it to files. */
@@ -316,7 +316,7 @@ export const actionCodec = unionCodec(
     plainAction("write", {
       client: optionalField(client),
       /** The replica to try first. Defaults to the one that the client believes is the leader. */
-      to: optionalField(named),
+      to: optionalField(replicaName),
       id: nonEmptyString,
       /** Number of the item's draft in the dataset, from 0. Drafts are the versions that writes can give an item. */
       draft: z.optional(integerWithin(0, 99)),
@@ -331,7 +331,7 @@ export const actionCodec = unionCodec(
       /** The number of the client's request that this write repeats under a new request id. */
       retryOf: z.optional(integerWithin(1, 4_294_967_295)),
     }),
-    plainAction("delete", { client: optionalField(client), to: optionalField(named), id: nonEmptyString }),
+    plainAction("delete", { client: optionalField(client), to: optionalField(replicaName), id: nonEmptyString }),
     plainAction("deleteCategory", { client: optionalField(client), category: nonEmptyString }),
     plainAction("backup", {
       keep: withDefault(integerInLimit(LIMITS.keptBackups), 3),
@@ -342,7 +342,7 @@ export const actionCodec = unionCodec(
       replayLog: withDefault(flag, false),
       only: optionalField(replica),
     }),
-    plainAction("read", { client: optionalField(client), to: optionalField(named), id: nonEmptyString }),
+    plainAction("read", { client: optionalField(client), to: optionalField(replicaName), id: nonEmptyString }),
     plainAction("search", {
       client: optionalField(client),
       /** The query: a text, the embedding of one version (`draft`) of an item (`like`), or any vector. */

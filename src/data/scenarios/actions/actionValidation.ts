@@ -30,50 +30,54 @@ import { isReversibleSetting } from "./temporarySettings.ts";
 function flatProblem({ regions }: Topology, path: JsonPath, groups: FileActionOf<"partition">["groups"]): Problem {
   const isMember = (group: unknown) => typeof group === "string" && !regions.some(({ name }) => name === group);
   if (groups.length < 2 || !groups.every(isMember)) return undefined;
-  const [one, alone] = [JSON.stringify([groups]), JSON.stringify(groups.map((name) => [name]))];
-  return problemAt(path, `needs more brackets. Write ${one} for one group, or ${alone} for separate groups.`, groups);
+  const [combined, separate] = [JSON.stringify([groups]), JSON.stringify(groups.map((name) => [name]))];
+  return problemAt(
+    path,
+    `needs more brackets. Write ${combined} for one group, or ${separate} for separate groups.`,
+    groups,
+  );
 }
 
 function groupsProblem(topology: Topology, path: JsonPath, groups: FileActionOf<"partition">["groups"]): Problem {
-  const flat = flatProblem(topology, path, groups);
-  if (flat !== undefined) return flat;
-  const seen = new Set<string>();
-  const take = (where: JsonPath, name: string): Problem => {
+  const nestingProblem = flatProblem(topology, path, groups);
+  if (nestingProblem !== undefined) return nestingProblem;
+  const seenNames = new Set<string>();
+  const checkMember = (namePath: JsonPath, name: string): Problem => {
     const isMember = topology.controllerMembers.includes(name);
     if (name !== "controller" && !isMember && !/^[rmc][1-9]\d*$/.test(name)) {
       const regions = [...topology.regions.map((region) => region.name), ...listControllerNames(topology)];
-      const near = suggestMemberName(name, topology.machines === undefined ? /^[rc]/ : /^[mc]/, regions);
+      const suggestion = suggestMemberName(name, topology.machines === undefined ? /^[rc]/ : /^[mc]/, regions);
       return problemAt(
-        where,
-        `must be ${topology.machines === undefined ? "a replica, a client or a region" : "a machine, a client or a zone"}, not ${VALUE_PLACEHOLDER}${near}`,
+        namePath,
+        `must be ${topology.machines === undefined ? "a replica, a client or a region" : "a machine, a client or a zone"}, not ${VALUE_PLACEHOLDER}${suggestion}`,
         name,
       );
     }
-    const unknown = isMember ? undefined : memberProblem(topology, where, name);
+    const unknown = isMember ? undefined : memberProblem(topology, namePath, name);
     if (unknown !== undefined) return unknown;
-    if (seen.has(name)) return problemAt(where, `${name} is listed twice. Put it in only one group.`, name);
-    seen.add(name);
+    if (seenNames.has(name)) return problemAt(namePath, `${name} is listed twice. Put it in only one group.`, name);
+    seenNames.add(name);
     return undefined;
   };
-  const takeName = (where: JsonPath, name: string): Problem => {
+  const takeName = (namePath: JsonPath, name: string): Problem => {
     const region = topology.regions.find((candidate) => candidate.name === name);
-    if (region === undefined || listControllerNames(topology).includes(name)) return take(where, name);
-    return findFirstProblem(region.replicas, (replica) => take(where, replica));
+    if (region === undefined || listControllerNames(topology).includes(name)) return checkMember(namePath, name);
+    return findFirstProblem(region.replicas, (replica) => checkMember(namePath, replica));
   };
-  return findFirstProblem(groups, (group, at) =>
+  return findFirstProblem(groups, (group, index) =>
     typeof group === "string"
-      ? takeName([...path, at], group)
-      : findFirstProblem(group, (name, position) => takeName([...path, at, position], name)),
+      ? takeName([...path, index], group)
+      : findFirstProblem(group, (name, position) => takeName([...path, index, position], name)),
   );
 }
 
 function clientsProblem(topology: Topology, path: JsonPath, clients: FileActionOf<"reembed">["clients"]): Problem {
   if (clients === undefined || topology.regions.some(({ name }) => name === clients)) return undefined;
-  return findFirstProblem(typeof clients === "string" ? [clients] : clients, (name, at) => {
-    const where = typeof clients === "string" ? path : [...path, at];
+  return findFirstProblem(typeof clients === "string" ? [clients] : clients, (name, index) => {
+    const namePath = typeof clients === "string" ? path : [...path, index];
     return /^c[1-9]\d*$/.test(name)
-      ? memberProblem(topology, where, name)
-      : problemAt(where, "must be a client or the name of a region", name);
+      ? memberProblem(topology, namePath, name)
+      : problemAt(namePath, "must be a client or the name of a region", name);
   });
 }
 
@@ -96,36 +100,40 @@ function messageProblem(topology: Topology, path: JsonPath, { from, to, flight }
   return betweenProblem(topology, path, from, to);
 }
 
-type Aimed = Pick<FileActionOf<"crash">, "replica" | "machine" | "zone" | "label" | "was">;
+type TargetFields = Pick<FileActionOf<"crash">, "replica" | "machine" | "zone" | "label" | "was">;
 
-function zoneProblem({ machines, regions }: Topology, path: JsonPath, { zone, replica, machine }: Aimed): Problem {
-  const where = [...path, "zone"];
+function zoneProblem(
+  { machines, regions }: Topology,
+  path: JsonPath,
+  { zone, replica, machine }: TargetFields,
+): Problem {
+  const namePath = [...path, "zone"];
   if (machines === undefined || regions.length === 0) {
     return problemAt(
-      where,
+      namePath,
       `there is no zone ${VALUE_PLACEHOLDER} here. Set "shards.zones", and do not combine "zone" with "shard".`,
       zone,
     );
   }
   if (replica !== undefined || machine !== undefined)
-    return problemAt(where, 'cannot be combined with "machine" or "replica". Remove one of them.');
+    return problemAt(namePath, 'cannot be combined with "machine" or "replica". Remove one of them.');
   if (regions.some(({ name }) => name === zone)) return undefined;
-  return problemAt(where, `must be one of the zones ${regions.map(({ name }) => name).join(", ")}`, zone);
+  return problemAt(namePath, `must be one of the zones ${regions.map(({ name }) => name).join(", ")}`, zone);
 }
 
 /** The problem of an action's replica. "same" needs the label of an earlier action. */
-function targetProblem(topology: Topology, path: JsonPath, action: Aimed): Problem {
+function targetProblem(topology: Topology, path: JsonPath, action: TargetFields): Problem {
   if (action.zone !== undefined) return zoneProblem(topology, path, action);
   const { label, was } = action;
-  const [key, other] =
+  const [key, otherKey] =
     topology.machines === undefined ? (["replica", "machine"] as const) : (["machine", "replica"] as const);
-  const { [key]: replica, [other]: strange } = action;
+  const { [key]: replica, [otherKey]: strange } = action;
   if (strange !== undefined) {
-    const why =
+    const message =
       key === "replica"
         ? 'applies only to a whole sharded cluster. Use "replica" here.'
         : 'needs a "shard" in a sharded cluster. Add one, or use "machine" instead.';
-    return problemAt([...path, other], why, strange);
+    return problemAt([...path, otherKey], message, strange);
   }
   if (replica === undefined)
     return problemAt([...path, key], `is missing. Name the target, as in "${key}": "${key.charAt(0)}1".`);
@@ -133,8 +141,8 @@ function targetProblem(topology: Topology, path: JsonPath, action: Aimed): Probl
   if (wasProblem !== undefined) return wasProblem;
   if (replica !== "same") return memberProblem(topology, [...path, key], replica);
   if (label !== undefined) return undefined;
-  const why = `is missing. "same" refers to the target of an earlier action, so give both actions the same label.`;
-  return problemAt([...path, "label"], why);
+  const message = `is missing. "same" refers to the target of an earlier action, so give both actions the same label.`;
+  return problemAt([...path, "label"], message);
 }
 
 /** `leftOut` may list only settings that the action changes. */
@@ -145,8 +153,8 @@ function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
     toOptionName,
   );
   if (keys.length === 0) return problemAt([...path, "leftOut"], "must be true or false", action.leftOut);
-  return findFirstProblem(action.leftOut, (key, at) =>
-    keys.includes(key) ? undefined : problemAt([...path, "leftOut", at], `must be one of ${keys.join(", ")}`, key),
+  return findFirstProblem(action.leftOut, (key, index) =>
+    keys.includes(key) ? undefined : problemAt([...path, "leftOut", index], `must be one of ${keys.join(", ")}`, key),
   );
 }
 

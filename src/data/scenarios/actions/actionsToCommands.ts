@@ -55,12 +55,12 @@ type ForReplica = Extract<DecodedAction, { readonly kind: UntargetedCommand["kin
 /** A command for a certain replica, or for one that the run finds when the action is due. */
 function targetedStep(
   { replica, machine, zone: _, label, was, ...verb }: ForReplica,
-  { numbers, label: own }: Occurrence,
+  { numbers, label: ownLabel }: Occurrence,
 ): ScenarioStep {
   const target = replica ?? machine ?? "random";
   if (typeof target === "number") return { ...verb, replicaId: target };
   const aim = numbers.ends === undefined ? target : "same";
-  return { kind: "aimed", aim, label: label ?? own, verb, ...(was === undefined ? {} : { was }) };
+  return { kind: "aimed", aim, label: label ?? ownLabel, verb, ...(was === undefined ? {} : { was }) };
 }
 
 /**
@@ -74,17 +74,19 @@ function resolvePartitionGroups(
   { mayHaveChanged }: MembershipBound,
 ): readonly (readonly Address[])[] {
   const { cluster, workload, shards } = config;
-  const named = resolveListedGroups(groups, config);
+  const listedGroups = resolveListedGroups(groups, config);
   const replicas = replicaIds(memberCount(config));
-  const rest = replicas.filter((id) => !named.some((group) => group.includes(id)));
-  if (alone) return named;
-  const isListed = rest.length > 0 && shards === undefined && !mayHaveChanged;
-  const controller = cluster.controller === undefined || named.flat().includes(CONTROLLER) ? [] : [CONTROLLER];
-  const whole: readonly (readonly Address[])[] = isListed ? [...named, [...rest, ...controller]] : named;
-  const free = clientIds(workload.clients).filter((id) => !named.some((group) => group.includes(id)));
-  return whole.map((group) => [
+  const unlistedReplicas = replicas.filter((id) => !listedGroups.some((group) => group.includes(id)));
+  if (alone) return listedGroups;
+  const isListed = unlistedReplicas.length > 0 && shards === undefined && !mayHaveChanged;
+  const controller = cluster.controller === undefined || listedGroups.flat().includes(CONTROLLER) ? [] : [CONTROLLER];
+  const allGroups: readonly (readonly Address[])[] = isListed
+    ? [...listedGroups, [...unlistedReplicas, ...controller]]
+    : listedGroups;
+  const unlistedClients = clientIds(workload.clients).filter((id) => !listedGroups.some((group) => group.includes(id)));
+  return allGroups.map((group) => [
     ...group,
-    ...free.filter((id) => group.includes(homeReplicaOf(id, memberCount(config)))),
+    ...unlistedClients.filter((id) => group.includes(homeReplicaOf(id, memberCount(config)))),
   ]);
 }
 
@@ -94,7 +96,7 @@ function partitionSteps(
   headcount: MembershipBound,
 ): StepsResult {
   const { regions, replicaCount } = config.cluster;
-  const region = action.groups.flat().find((name) => regions.some((one) => one.name === name));
+  const region = action.groups.flat().find((name) => regions.some((candidate) => candidate.name === name));
   if (region === undefined || headcount.given === replicaCount)
     return [{ kind: "partition", groups: resolvePartitionGroups(action, config, headcount) }];
   return {
@@ -117,27 +119,27 @@ function quorumSteps(
 
 function clientsOf({ clients }: DecodedActionOf<"reembed">, config: RunConfig): readonly ClientId[] {
   const { cluster, workload } = config;
-  const all = clientIds(workload.clients);
-  if (clients === undefined) return all;
-  if (typeof clients !== "string") return all.filter((id) => clients.includes(nameOf(id)));
+  const allClients = clientIds(workload.clients);
+  if (clients === undefined) return allClients;
+  if (typeof clients !== "string") return allClients.filter((id) => clients.includes(nameOf(id)));
   const region = cluster.regions.find(({ name }) => name === clients)?.replicas ?? [];
-  return all.filter((id) => nameOf(id) === clients || region.includes(homeReplicaOf(id, memberCount(config))));
+  return allClients.filter((id) => nameOf(id) === clients || region.includes(homeReplicaOf(id, memberCount(config))));
 }
 
 function linkSteps(
-  { from, to, both, reset, ...given }: DecodedActionOf<"link">,
+  { from, to, both, reset, ...options }: DecodedActionOf<"link">,
   config: RunConfig,
 ): readonly ScenarioStep[] {
-  const quality = reset === true ? undefined : overrideLinkQuality(config.network.quality, given);
-  const there = { kind: "setLink", from, to, quality } as const;
-  return both === true ? [there, { kind: "setLink", from: to, to: from, quality }] : [there];
+  const quality = reset === true ? undefined : overrideLinkQuality(config.network.quality, options);
+  const forwardLink = { kind: "setLink", from, to, quality } as const;
+  return both === true ? [forwardLink, { kind: "setLink", from: to, to: from, quality }] : [forwardLink];
 }
 
 function messageStep({ from, to, of, by = ZERO, flight, action: kind }: DecodedActionOf<"message">): ScenarioStep {
   const action = kind === "delay" ? { kind, by } : { kind };
   if (flight !== undefined) return { kind: "message", flight, action };
-  const ends = { from: from ?? parseMemberName("r1"), to: to ?? parseMemberName("r1") };
-  return { kind: "nextMessage", ...ends, of: of !== undefined && isMessageKind(of) ? of : undefined, action };
+  const linkEnds = { from: from ?? parseMemberName("r1"), to: to ?? parseMemberName("r1") };
+  return { kind: "nextMessage", ...linkEnds, of: of !== undefined && isMessageKind(of) ? of : undefined, action };
 }
 
 function faultOf({ fault: kind, factor = 2, pauseLasts, silent }: DecodedActionOf<"gameDay">): RandomFault | undefined {
@@ -217,8 +219,8 @@ function compileOccurrence(occurrence: Occurrence, config: RunConfig, headcount:
     case "reembed":
       return [{ ...action, clients: clientsOf(action, config) }];
     case "setLeaderless": {
-      const { kind, ...given } = action;
-      return [{ kind, settings: { ...leaderlessConfigOf(cluster), ...given } }];
+      const { kind, ...options } = action;
+      return [{ kind, settings: { ...leaderlessConfigOf(cluster), ...options } }];
     }
     case "setSearchIndex": {
       const { kind, ...keys } = action;
@@ -249,48 +251,48 @@ function compileOccurrence(occurrence: Occurrence, config: RunConfig, headcount:
 function markOverridden(action: ActionFile, step: ScenarioStep): ScenarioStep {
   if (!("leftOut" in action) || action.leftOut === undefined || action.leftOut === false) return step;
   if (step.kind === "leftOut" || !isSetting(step)) return step;
-  const all = partsOf(step);
-  if (all.length === 0) return { kind: "leftOut", step };
+  const allParts = partsOf(step);
+  if (allParts.length === 0) return { kind: "leftOut", step };
   const { leftOut } = action;
   return {
     kind: "leftOut",
     step,
-    parts: all.filter((part) => leftOut === true || leftOut.includes(toOptionName(part))),
+    parts: allParts.filter((part) => leftOut === true || leftOut.includes(toOptionName(part))),
   };
 }
 
 /** All commands before the end of the run, ordered by time and then by position in the file. */
 export function actionsToCommands(actions: readonly ActionFile[], start: RunConfig, end: RunEnd): CommandsResult {
   const zones = findZoneCandidates(actions, end, start);
-  const surplus = checkActionLimit(actions, end.until, zones);
-  if (surplus !== undefined) return { ok: false, problem: surplus };
+  const limitProblem = checkActionLimit(actions, end.until, zones);
+  if (limitProblem !== undefined) return { ok: false, problem: limitProblem };
   const commands: TimedCommand[] = [];
   // Embeddings never depend on settings, so a repeated action's embeddings are computed only once.
-  const embedded = new Map<DecodedAction, StepsResult>();
+  const stepsByAction = new Map<DecodedAction, StepsResult>();
   const temporarySettings = new TemporarySettings();
   let config = start;
   let headcount: MembershipBound = { given: start.cluster.replicaCount, mayHaveChanged: false };
   for (const occurrence of expandActionSchedule(actions, end, zones)) {
     const { at, action, file, position, numbers, ifInZone } = occurrence;
-    const steps = embedded.get(action) ?? compileOccurrence(occurrence, config, headcount);
-    if (action.kind === "write" || action.kind === "search") embedded.set(action, steps);
+    const steps = stepsByAction.get(action) ?? compileOccurrence(occurrence, config, headcount);
+    if (action.kind === "write" || action.kind === "search") stepsByAction.set(action, steps);
     if ("key" in steps) {
       const { key, message, value } = steps;
-      const about =
+      const messageTemplate =
         message.endsWith(".") && value !== undefined ? `${message} The value is ${VALUE_PLACEHOLDER}.` : message;
-      return { ok: false, problem: problemAt(["actions", position, key], about, value) };
+      return { ok: false, problem: problemAt(["actions", position, key], messageTemplate, value) };
     }
     const { script, shard } = actionTimingCodec.read(file);
-    const beside = {
+    const sharedFields = {
       ...(shard === undefined ? {} : { shard }),
       ...numbers,
       ...(ifInZone.length === 0 ? {} : { ifInZone }),
       ...(script === true ? { script } : {}),
     };
-    for (const asked of steps) {
+    for (const requestedStep of steps) {
       // A skipped action changes nothing, so it neither covers an earlier value nor has one to restore.
-      const isSkipped = markOverridden(file, asked).kind === "leftOut";
-      const step = isSkipped ? asked : temporarySettings.resolve(asked, occurrence.temporary, config);
+      const isSkipped = markOverridden(file, requestedStep).kind === "leftOut";
+      const step = isSkipped ? requestedStep : temporarySettings.resolve(requestedStep, occurrence.temporary, config);
       if (step === undefined) continue;
       const refused = config.shards && explainUnsupportedWithShards(config, step, shard);
       if (refused !== undefined) {
@@ -304,7 +306,7 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
       const problem = end.leavesOut ? undefined : findImpossibleAction(file, position, step, largest);
       if (problem !== undefined) return { ok: false, problem };
       const command = markOverridden(file, step);
-      commands.push({ at, command, ...beside });
+      commands.push({ at, command, ...sharedFields });
       config = configAfterCommand(config, command);
       headcount = membershipBoundAfter(headcount, step);
     }

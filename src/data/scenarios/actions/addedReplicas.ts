@@ -13,19 +13,19 @@ export interface MembershipBound {
   readonly mayHaveChanged: boolean;
 }
 
-export function membershipBoundAfter(before: MembershipBound, step: ScenarioStep): MembershipBound {
+export function membershipBoundAfter(previousBound: MembershipBound, step: ScenarioStep): MembershipBound {
   const command = step.kind === "aimed" ? step.verb : step;
   switch (command.kind) {
     case "addReplica":
     case "replaceReplica":
-      return { given: Math.min(before.given + 1, MAX_REPLICAS), mayHaveChanged: true };
+      return { given: Math.min(previousBound.given + 1, MAX_REPLICAS), mayHaveChanged: true };
     case "removeReplica":
     case "forceNewCluster":
-      return { ...before, mayHaveChanged: true };
+      return { ...previousBound, mayHaveChanged: true };
     case "changeMembers":
-      return { given: highestOf(before.given, command.voters), mayHaveChanged: true };
+      return { given: highestOf(previousBound.given, command.voters), mayHaveChanged: true };
     default:
-      return before;
+      return previousBound;
   }
 }
 
@@ -39,8 +39,8 @@ function numbersOf(names: readonly string[]): readonly number[] {
 
 /** When the action first runs. Lesson button actions have no time and sort last. */
 function firstAt({ at, every }: ActionFile): number {
-  const first = at ?? every;
-  return first === undefined ? Number.POSITIVE_INFINITY : parseDuration(first);
+  const firstTime = at ?? every;
+  return firstTime === undefined ? Number.POSITIVE_INFINITY : parseDuration(firstTime);
 }
 
 /** The highest numbers that replicas can have in the run of a file. */
@@ -52,26 +52,26 @@ export interface HighestReplica {
   before(action: ActionFile): number;
 }
 
-/** The highest numbers in a run that begins with `first` replicas. */
-export function highestReplica(first: number, actions: readonly ActionFile[]): HighestReplica {
-  const adding = actions.filter((one) => ["addReplica", "replaceReplica", "setMembers"].includes(one.do));
+/** The highest numbers in a run that begins with `initialCount` replicas. */
+export function highestReplica(initialCount: number, actions: readonly ActionFile[]): HighestReplica {
+  const addingActions = actions.filter((action) => ["addReplica", "replaceReplica", "setMembers"].includes(action.do));
   const steps: { readonly at: number; readonly given: number }[] = [];
-  const before = new Map<ActionFile, number>();
-  let ever = first;
-  for (const one of adding.toSorted((a, b) => firstAt(a) - firstAt(b))) {
-    before.set(one, ever);
-    const times = one.every === undefined ? 1 : (one.times ?? MAX_REPLICAS);
-    const given = Math.min(
+  const boundsByAction = new Map<ActionFile, number>();
+  let highestEver = initialCount;
+  for (const action of addingActions.toSorted((a, b) => firstAt(a) - firstAt(b))) {
+    boundsByAction.set(action, highestEver);
+    const times = action.every === undefined ? 1 : (action.times ?? MAX_REPLICAS);
+    const highestAfter = Math.min(
       MAX_REPLICAS,
-      highestOf(ever, one.do === "setMembers" ? numbersOf(one.voters) : [ever + times]),
+      highestOf(highestEver, action.do === "setMembers" ? numbersOf(action.voters) : [highestEver + times]),
     );
-    if (given > ever) steps.push({ at: firstAt(one), given });
-    ever = given;
+    if (highestAfter > highestEver) steps.push({ at: firstAt(action), given: highestAfter });
+    highestEver = highestAfter;
   }
   return {
-    ever,
-    at: (action) => steps.findLast(({ at }) => at <= firstAt(action))?.given ?? first,
-    before: (action) => before.get(action) ?? ever,
+    ever: highestEver,
+    at: (action) => steps.findLast(({ at }) => at <= firstAt(action))?.given ?? initialCount,
+    before: (action) => boundsByAction.get(action) ?? highestEver,
   };
 }
 
@@ -82,11 +82,11 @@ export function setMembersProblem(
   given: number,
 ): ScenarioProblem | undefined {
   const numbers = numbersOf(voters);
-  const most = Math.min(MAX_REPLICAS, given + new Set(numbers.filter((number) => number > given)).size);
-  return findFirstProblem(voters, (name, at) => {
-    if (voters.indexOf(name) < at)
-      return problemAt([...path, "voters", at], `${name} is listed twice. List each voter only once.`, name);
-    const message = `must be one of the replicas r1 to r${most}, not "${name}". New replicas are numbered consecutively, up to r${MAX_REPLICAS}.`;
-    return (numbers[at] ?? 0) > most ? problemAt([...path, "voters", at], message, name) : undefined;
+  const maxNumber = Math.min(MAX_REPLICAS, given + new Set(numbers.filter((number) => number > given)).size);
+  return findFirstProblem(voters, (name, index) => {
+    if (voters.indexOf(name) < index)
+      return problemAt([...path, "voters", index], `${name} is listed twice. List each voter only once.`, name);
+    const message = `must be one of the replicas r1 to r${maxNumber}, not "${name}". New replicas are numbered consecutively, up to r${MAX_REPLICAS}.`;
+    return (numbers[index] ?? 0) > maxNumber ? problemAt([...path, "voters", index], message, name) : undefined;
   });
 }

@@ -10,9 +10,9 @@ import { toMachineName, toOptionName } from "../parsing/modelNames.ts";
 import { type ActionFile, actionTimingCodec, actionCodec as form } from "./actionSchema.ts";
 import { encodeSearchAction, encodeWriteAction, type ScenarioStep } from "./requestActions.ts";
 
-type Written = Parameters<typeof form.write>[0];
+type ActionValue = Parameters<typeof form.write>[0];
 
-function randomFaultsAction(plan: RandomFaultPlan | undefined): Written {
+function randomFaultsAction(plan: RandomFaultPlan | undefined): ActionValue {
   if (plan === undefined) return { kind: "gameDay", fault: "none" };
   const { fault, every, lasts, byZone } = plan;
   return {
@@ -31,7 +31,7 @@ function messageFaultFields(action: Extract<Command, { kind: "message" }>["actio
   return action.kind === "delay" ? ({ action: "delay", by: action.by } as const) : { action: action.kind };
 }
 
-function actionOf(command: ScenarioStep, config: RunConfig): Written {
+function actionOf(command: ScenarioStep, config: RunConfig): ActionValue {
   if ("replicaId" in command) {
     const { replicaId, ...verb } = command;
     return { ...verb, replica: replicaId };
@@ -89,8 +89,8 @@ function overriddenOptions({ step, parts = partsOf(step) }: SkippedScriptStep) {
 
 function withMachines(action: ActionFile): ActionFile {
   if ("replica" in action) {
-    const { replica = "random", was, ...rest } = action;
-    return { ...rest, machine: toMachineName(replica), ...(was === undefined ? {} : { was: toMachineName(was) }) };
+    const { replica = "random", was, ...fields } = action;
+    return { ...fields, machine: toMachineName(replica), ...(was === undefined ? {} : { was: toMachineName(was) }) };
   }
   if (action.do === "cut" || action.do === "restore" || action.do === "link") {
     return { ...action, from: toMachineName(action.from), to: toMachineName(action.to) };
@@ -107,14 +107,14 @@ function withMachines(action: ActionFile): ActionFile {
  * again when the file is read.
  */
 export function commandsToActions(commands: readonly TimedCommand[], config: RunConfig): ActionFile[] {
-  return commands.map(({ at, command, original = command, ...rest }) => {
+  return commands.map(({ at, command, original = command, ...fields }) => {
     const action = form.write(actionOf(original, config));
-    const { at: instant, ...beside } = actionTimingCodec.write({ at, ...rest });
+    const { at: instant, ...timingFields } = actionTimingCodec.write({ at, ...fields });
     return {
       at: instant,
-      ...(config.shards === undefined || rest.shard !== undefined ? action : withMachines(action)),
+      ...(config.shards === undefined || fields.shard !== undefined ? action : withMachines(action)),
       ...(original.kind === "leftOut" ? { leftOut: overriddenOptions(original) } : {}),
-      ...beside,
+      ...timingFields,
     };
   });
 }

@@ -45,24 +45,24 @@ function commandOf(step: ScenarioStep): Command | undefined {
 
 function vectorOf(command: Command): Float32Array | undefined {
   if (command.kind === "search") return command.missing === undefined ? command.values : undefined;
-  const put = command.kind === "write" && command.draft.kind === "put" ? command.draft.values : undefined;
-  return put?.length === 0 ? undefined : put;
+  const putValues = command.kind === "write" && command.draft.kind === "put" ? command.draft.values : undefined;
+  return putValues?.length === 0 ? undefined : putValues;
 }
 
 function invalidVectorProblem({ workload }: RunConfig, command: Command) {
   const values = vectorOf(command);
   const { dimension } = datasetByName(workload.dataset);
   // If the run can change to another embedding model, a vector may have the numbers of both models.
-  const both = datasetForWorkload(workload).dimension;
-  const message = values && validateVector(values, values.length === both ? both : dimension);
+  const combinedDimension = datasetForWorkload(workload).dimension;
+  const message = values && validateVector(values, values.length === combinedDimension ? combinedDimension : dimension);
   return message === undefined ? undefined : { field: "vector", message };
 }
 
 function randomPauseProblem(config: RunConfig, command: Command) {
   const fault = command.kind === "setGameDay" ? command.plan?.fault : undefined;
   if (fault?.kind !== "pause") return undefined;
-  const found = explainUnsupportedCommand(config, { ...fault, replicaId: replicaId(1) });
-  return found && { ...found, field: "pauseLasts" };
+  const problem = explainUnsupportedCommand(config, { ...fault, replicaId: replicaId(1) });
+  return problem && { ...problem, field: "pauseLasts" };
 }
 
 /** Reports a command that no run could execute. Without this check, the run would skip the action. */
@@ -73,13 +73,13 @@ export function findImpossibleAction(
   config: RunConfig,
 ): ScenarioProblem | undefined {
   const command = commandOf(step);
-  const found =
+  const problem =
     command &&
     (explainUnsupportedCommand(config, command) ??
       randomPauseProblem(config, command) ??
       invalidVectorProblem(config, command));
-  if (found === undefined) return undefined;
-  const { field, message } = found;
+  if (problem === undefined) return undefined;
+  const { field, message } = problem;
   const keys = OPTION_PATHS.get(field) ?? [spellingIn(action, field)];
   const value = valueAt(action, keys);
   const sentence = (explainUnsupportedStep(step, config) ?? message).replace(/\.$/, "");

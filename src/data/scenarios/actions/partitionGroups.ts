@@ -18,10 +18,10 @@ export function resolveListedGroups(
     if (name === "controller" && cluster.controller !== undefined) return [CONTROLLER];
     const replicas = regions.find((region) => region.name === name)?.replicas;
     if (replicas === undefined) return [parseMemberName(name)];
-    const own = listControllerMembers({ cluster, shards })
+    const controllerMembers = listControllerMembers({ cluster, shards })
       .filter(({ address, zone }) => zone === name && !groups.flat().includes(nameOf(address)))
       .map(({ address }) => address);
-    return [...replicas, ...own, ...(name === controllerRegion ? [CONTROLLER] : [])];
+    return [...replicas, ...controllerMembers, ...(name === controllerRegion ? [CONTROLLER] : [])];
   };
   return groups.map((group) => [group].flat().flatMap(resolve));
 }

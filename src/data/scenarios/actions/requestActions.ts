@@ -52,9 +52,9 @@ function ownDraft(action: DecodedActionOf<"write">, config: RunConfig): WriteDra
   const { id, name, text, vector } = action;
   const payload = payloadOf(action, config.workload.dataset);
   if (vector !== undefined) return { kind: "put", id, values: vector, payload };
-  const embedded = embeddingOf(action, config);
-  if (embedded.ok) return { kind: "put", id, values: embedded.vector, payload };
-  return { key: text === undefined ? "name" : "text", message: embedded.message, value: text ?? name };
+  const embeddingResult = embeddingOf(action, config);
+  if (embeddingResult.ok) return { kind: "put", id, values: embeddingResult.vector, payload };
+  return { key: text === undefined ? "name" : "text", message: embeddingResult.message, value: text ?? name };
 }
 
 function titleOf(dataset: DatasetName): string {
@@ -70,8 +70,9 @@ function findItemVersion(id: string, draft: number, { workload }: RunConfig): It
 function draftOf(action: DecodedActionOf<"write">, config: RunConfig): WriteDraft | StepsResult {
   const { id, draft = 0, name, text, vector } = action;
   if ((text ?? name ?? vector) !== undefined) return ownDraft(action, config);
-  const chosen = findItemVersion(id, draft, config);
-  if (chosen !== undefined) return { kind: "put", id, values: chosen.embedding, payload: chosen.payload };
+  const chosenVersion = findItemVersion(id, draft, config);
+  if (chosenVersion !== undefined)
+    return { kind: "put", id, values: chosenVersion.embedding, payload: chosenVersion.payload };
   // A vector file may be read differently now than when the run was made: an event of the run reports the item.
   if (isImportedDataset(config.workload.dataset)) {
     return { kind: "put", id, values: new Float32Array(0), payload: payloadOf(action, config.workload.dataset) };
@@ -110,8 +111,8 @@ function resolveQueryVector(
   }
   if (text === undefined)
     return { key: "text", message: 'is missing. A search needs "text", "like" or "vector".', value: undefined };
-  const embedded = embedQuery(config.workload.dataset, text, config.workload.embedding);
-  return embedded.ok ? embedded.vector : { key: "text", message: embedded.message, value: text };
+  const embeddingResult = embedQuery(config.workload.dataset, text, config.workload.embedding);
+  return embeddingResult.ok ? embeddingResult.vector : { key: "text", message: embeddingResult.message, value: text };
 }
 
 /** The command for the action "search", or the problem of one of its options. */
@@ -129,10 +130,10 @@ export function compileSearchAction(action: DecodedActionOf<"search">, config: R
   return [{ kind: "search", client, values, k, ...searchTextField(action.text) }];
 }
 
-type Put = Extract<WriteDraft, { kind: "put" }>;
+type PutDraft = Extract<WriteDraft, { kind: "put" }>;
 
 /** Number of the version (draft) of the item in the dataset that has exactly this content; -1 when there is none. */
-function draftAt({ id, values, payload }: Put, items: readonly DatasetItem[]): number {
+function draftAt({ id, values, payload }: PutDraft, items: readonly DatasetItem[]): number {
   const drafts = items.find((item) => item.id === id)?.drafts ?? [];
   return drafts.findIndex((draft) => deepEqual(draft.payload, payload) && deepEqual(draft.embedding, values));
 }
@@ -148,24 +149,24 @@ function wordsOf(payload: ItemPayload): Pick<DecodedActionOf<"write">, "name" | 
 const FIRST_UNSTABLE_CHARACTER = "\u0180";
 
 function isStableUnicode(...texts: readonly string[]): boolean {
-  return texts.every((text) => [...text].every((letter) => letter < FIRST_UNSTABLE_CHARACTER));
+  return texts.every((text) => [...text].every((character) => character < FIRST_UNSTABLE_CHARACTER));
 }
 
 /**
  * True if the text yields this embedding in every engine. Never true for semantic embeddings, which depend on the word
  * table.
  */
-function textReproducesVector({ values, payload }: Put, { embedding }: RunConfig["workload"]): boolean {
+function textReproducesVector({ values, payload }: PutDraft, { embedding }: RunConfig["workload"]): boolean {
   if (embedding !== undefined && payload.kind === "product") return false;
   // Commands on imported rows carry their vectors, so that a replay needs no embedder.
   if (payload.kind === "row") return false;
   const texts = payload.kind === "colour" ? [payload.hex] : [payload.description, payload.category];
   if (!isStableUnicode(payload.name, ...texts)) return false;
-  const embedded =
+  const embeddingResult =
     payload.kind === "colour"
       ? embedQuery("colours", payload.hex)
       : embedProduct(payload.name, payload.description, payload.category);
-  return embedded.ok && deepEqual(embedded.vector, values);
+  return embeddingResult.ok && deepEqual(embeddingResult.vector, values);
 }
 
 /** The action "write" or "delete" for a command. */
@@ -173,18 +174,18 @@ export function encodeWriteAction(
   { client, draft, to, retryOf }: Extract<Command, { kind: "write" }>,
   { workload }: RunConfig,
 ): DecodedActionOf<"write"> | DecodedActionOf<"delete"> {
-  const who = {
+  const clientFields = {
     client,
     ...(to === undefined ? {} : { to }),
     id: draft.id,
     ...(retryOf === undefined ? {} : { retryOf }),
   };
-  if (draft.kind === "delete") return { kind: "delete", ...who };
-  if (draft.values.length === 0) return { kind: "write", ...who };
-  const at = draftAt(draft, datasetForWorkload(workload).items);
-  if (at >= 0) return { kind: "write", ...who, draft: at };
+  if (draft.kind === "delete") return { kind: "delete", ...clientFields };
+  if (draft.values.length === 0) return { kind: "write", ...clientFields };
+  const draftIndex = draftAt(draft, datasetForWorkload(workload).items);
+  if (draftIndex >= 0) return { kind: "write", ...clientFields, draft: draftIndex };
   const vector = textReproducesVector(draft, workload) ? {} : { vector: draft.values };
-  return { kind: "write", ...who, ...wordsOf(draft.payload), ...vector };
+  return { kind: "write", ...clientFields, ...wordsOf(draft.payload), ...vector };
 }
 
 /** Like {@link textReproducesVector}, for a search. */
@@ -195,8 +196,8 @@ function queryReproducesVector(
 ): boolean {
   if (isImportedDataset(dataset)) return false;
   if ((embedding !== undefined && dataset === "products") || !isStableUnicode(text)) return false;
-  const embedded = embedQuery(dataset, text);
-  return embedded.ok && deepEqual(embedded.vector, values);
+  const embeddingResult = embedQuery(dataset, text);
+  return embeddingResult.ok && deepEqual(embeddingResult.vector, values);
 }
 
 /** Includes the query text, plus an item or a vector if the text alone does not reproduce the embedding. */

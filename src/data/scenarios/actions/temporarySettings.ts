@@ -36,17 +36,19 @@ export class TemporarySettings {
    * Call this for every step in order, with the configuration before it. Returns the step to execute, which at the end
    * of a temporary setting restores the earlier value. Returns undefined if a newer value stays in effect.
    */
-  resolve(step: ScenarioStep, mark: TemporaryMark | undefined, config: RunConfig): ScenarioStep | undefined {
+  resolve(step: ScenarioStep, temporaryMark: TemporaryMark | undefined, config: RunConfig): ScenarioStep | undefined {
     if (step.kind !== "setRule" && step.kind !== "setSearchIndex") return step;
     const name = step.kind === "setRule" ? step.rule : step.kind;
-    if (mark === undefined) {
+    if (temporaryMark === undefined) {
       this.#layers.delete(name);
       return step;
     }
     const { base, active } = this.#layers.get(name) ?? { base: readCurrent(step, config), active: [] };
-    const next = mark.isEnd ? active.filter(({ id }) => id !== mark.id) : [...active, { id: mark.id, step }];
-    this.#layers.set(name, { base, active: next });
-    if (!mark.isEnd) return step;
-    return active.at(-1)?.id === mark.id ? (next.at(-1)?.step ?? base) : undefined;
+    const stillActive = temporaryMark.isEnd
+      ? active.filter(({ id }) => id !== temporaryMark.id)
+      : [...active, { id: temporaryMark.id, step }];
+    this.#layers.set(name, { base, active: stillActive });
+    if (!temporaryMark.isEnd) return step;
+    return active.at(-1)?.id === temporaryMark.id ? (stillActive.at(-1)?.step ?? base) : undefined;
   }
 }

@@ -41,12 +41,13 @@ function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth
   }
   const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
   if (isPosition && entries.length === 0) throw listPositionError(path, depth, 0);
-  const inner = entries.find(([name]) => name === key)?.[1];
+  const innerValue = entries.find(([name]) => name === key)?.[1];
   if (leaf === null && value === undefined) return undefined;
   const overridden = otherSpellingAt(path.slice(0, depth + 1));
-  const kept = entries.filter(([name]) => name !== overridden);
-  if (leaf === null && depth === path.length - 1) return Object.fromEntries(kept.filter(([name]) => name !== key));
-  return Object.fromEntries([...kept, [key, setAtPath(inner, path, leaf, depth + 1)]]);
+  const keptEntries = entries.filter(([name]) => name !== overridden);
+  if (leaf === null && depth === path.length - 1)
+    return Object.fromEntries(keptEntries.filter(([name]) => name !== key));
+  return Object.fromEntries([...keptEntries, [key, setAtPath(innerValue, path, leaf, depth + 1)]]);
 }
 
 /**
@@ -55,19 +56,22 @@ function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth
  */
 function respreadZones({ shards }: ScenarioFile, settings: readonly SweptSetting[]): readonly SweptSetting[] {
   if (typeof shards?.zones !== "object") return [];
-  const valueFor = (wanted: string): unknown => settings.find(({ key }) => key === wanted)?.value;
+  const valueFor = (settingKey: string): unknown => settings.find(({ key }) => key === settingKey)?.value;
   const names = Object.keys(shards.zones);
-  const own = shards.machines ?? DEFAULT_SHARDS.machines;
+  const machineCount = shards.machines ?? DEFAULT_SHARDS.machines;
   const [zones, machines] = [
     valueFor("shards.zones") ?? names.length,
-    valueFor("shards.machines") ?? valueFor("nodes") ?? own,
+    valueFor("shards.machines") ?? valueFor("nodes") ?? machineCount,
   ];
   // The scenario check reports invalid values.
   if (!isCountUpTo(machines, MAX_MACHINES) || !isCountUpTo(zones, machines)) return [];
-  if (valueFor("shards.zones") === undefined && (machines === own || coversMachines(shards.zones, machines))) return [];
-  const spread = spreadOverZones(replicaIds(machines), zones);
-  const allNames = [...new Set([...names, ...spread.map(({ name }) => name)])];
-  const value = Object.fromEntries(spread.map((zone, at) => [allNames[at], zone.machines.map(machineName)]));
+  if (valueFor("shards.zones") === undefined && (machines === machineCount || coversMachines(shards.zones, machines)))
+    return [];
+  const machineZones = spreadOverZones(replicaIds(machines), zones);
+  const allNames = [...new Set([...names, ...machineZones.map(({ name }) => name)])];
+  const value = Object.fromEntries(
+    machineZones.map((zone, index) => [allNames[index], zone.machines.map(machineName)]),
+  );
   return [{ key: "shards.zones", value }];
 }
 
@@ -87,7 +91,9 @@ function coversMachines(zones: Readonly<Record<string, readonly string[]>>, coun
 }
 
 function applyAndCheck(file: ScenarioFile, settings: readonly SweptSetting[]): ScenarioResult<ScenarioFile> {
-  return checkScenario(settings.reduce<unknown>((made, { key, value }) => setAtPath(made, splitKey(key), value), file));
+  return checkScenario(
+    settings.reduce<unknown>((updated, { key, value }) => setAtPath(updated, splitKey(key), value), file),
+  );
 }
 
 /** Applies the settings and validates the resulting scenario. Throws an {@link AssignmentError} for one that cannot be applied. */
@@ -99,9 +105,9 @@ export function applySettings(file: ScenarioFile, settings: readonly SweptSettin
   const removals = settings.filter(({ key, value }) => value === null && splitKey(key)[1] !== "settings");
   if (!result.ok || removals.length === 0) return result;
   // The preset may supply the removed options again.
-  const expanded = expandPreset(expandSettings(result.value).file);
-  return removals.some(({ key }) => readOption(expanded, key) !== undefined)
-    ? applyAndCheck(expanded, removals)
+  const expandedFile = expandPreset(expandSettings(result.value).file);
+  return removals.some(({ key }) => readOption(expandedFile, key) !== undefined)
+    ? applyAndCheck(expandedFile, removals)
     : result;
 }
 

@@ -20,14 +20,14 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     predecessorTimeout,
     fetchGrace,
     metadata,
-    ...given
+    ...options
   } = clusterCodec.read(file.cluster ?? {});
-  const { visitTime = defaultVisitTime(given.scanTime) } = given;
+  const { visitTime = defaultVisitTime(options.scanTime) } = options;
   return {
     ...DEFAULT_CLUSTER,
     writeQuorum: quorum,
     readQuorum: quorum,
-    ...given,
+    ...options,
     ...(Boolean(predecessorTimeout) && { predecessorTimeout }),
     ...(Boolean(fetchGrace) && { fetchGrace }),
     ...(metadata && { metadata }),

@@ -24,10 +24,10 @@ import { type NetworkOptions, network, overrideLinkQuality } from "./networkSche
 import { workloadCodec } from "./workloadSchema.ts";
 
 function linkOverrides(base: LinkQuality, links: NonNullable<NetworkOptions["links"]>): LinkOverride[] {
-  return links.flatMap(({ from, to, both, ...given }) => {
-    const quality = overrideLinkQuality(base, given);
-    const there = { from, to, quality };
-    return both === true ? [there, { from: to, to: from, quality }] : [there];
+  return links.flatMap(({ from, to, both, ...options }) => {
+    const quality = overrideLinkQuality(base, options);
+    const forwardLink = { from, to, quality };
+    return both === true ? [forwardLink, { from: to, to: from, quality }] : [forwardLink];
   });
 }
 
@@ -41,8 +41,8 @@ function oneWay({ roundTrip, jitter }: RoundTrip): LatencyModel {
 }
 
 /** The key of a pair of regions, which does not depend on their order. */
-export function regionPairKey(one: string, other: string): string {
-  return JSON.stringify([one, other].sort());
+export function regionPairKey(firstRegion: string, secondRegion: string): string {
+  return JSON.stringify([firstRegion, secondRegion].sort());
 }
 
 /** All links, grouped by the regions at their ends. A client is in its replica's region. */
@@ -52,31 +52,31 @@ function linksByRegions(
   controllerRegion: string | undefined,
 ): ReadonlyMap<string, readonly Pick<LinkOverride, "from" | "to">[]> {
   const members: readonly Address[] = [...replicaIds(replicaCount), ...clientIds(clients)];
-  const named = members.flatMap((member) => {
-    const region = regions.find((one) => one.replicas.includes(homeReplicaOf(member, replicaCount)));
+  const placedMembers = members.flatMap((member) => {
+    const region = regions.find((candidate) => candidate.replicas.includes(homeReplicaOf(member, replicaCount)));
     return region === undefined ? [] : [[member, region.name] as const];
   });
-  if (controllerRegion !== undefined) named.push([CONTROLLER, controllerRegion]);
+  if (controllerRegion !== undefined) placedMembers.push([CONTROLLER, controllerRegion]);
   const links = new Map<string, Pick<LinkOverride, "from" | "to">[]>();
-  for (const [from, a] of named) {
-    for (const [to, b] of named) {
+  for (const [from, a] of placedMembers) {
+    for (const [to, b] of placedMembers) {
       if (from === to || !(isReplica(from) || isReplica(to))) continue;
       const key = regionPairKey(a, b);
-      const known = links.get(key);
-      if (known === undefined) links.set(key, [{ from, to }]);
-      else known.push({ from, to });
+      const existingLink = links.get(key);
+      if (existingLink === undefined) links.set(key, [{ from, to }]);
+      else existingLink.push({ from, to });
     }
   }
   return links;
 }
 
 function regionOverrides(
-  given: readonly RoundTrip[],
+  listedTrips: readonly RoundTrip[],
   base: LinkQuality,
   links: ReturnType<typeof linksByRegions>,
 ): LinkOverride[] {
   // If a file names two regions several times, the last entry counts.
-  const roundTrips = new Map(given.map((roundTrip) => [regionPairKey(...roundTrip.between), roundTrip]));
+  const roundTrips = new Map(listedTrips.map((roundTrip) => [regionPairKey(...roundTrip.between), roundTrip]));
   return [...roundTrips].flatMap(([key, roundTrip]) => {
     const quality: LinkQuality = { ...base, latency: oneWay(roundTrip), latencyByClass: undefined };
     return (links.get(key) ?? []).map(({ from, to }) => ({ from, to, quality }));
@@ -90,13 +90,13 @@ function lastOfEach(overrides: readonly LinkOverride[]): readonly LinkOverride[]
 }
 
 function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig {
-  const { links = [], regions = [], minimumLatency, ...given } = network.read(file.network ?? {});
-  const quality = overrideLinkQuality(DEFAULT_NETWORK.quality, given);
-  const places = file.shards === undefined ? cluster : zonesAsRegions(buildShardsConfig(file.shards));
+  const { links = [], regions = [], minimumLatency, ...options } = network.read(file.network ?? {});
+  const quality = overrideLinkQuality(DEFAULT_NETWORK.quality, options);
+  const layout = file.shards === undefined ? cluster : zonesAsRegions(buildShardsConfig(file.shards));
   const ofRegions =
     regions.length === 0
       ? []
-      : regionOverrides(regions, quality, linksByRegions(places, clientCountOf(file), cluster.controller?.region));
+      : regionOverrides(regions, quality, linksByRegions(layout, clientCountOf(file), cluster.controller?.region));
   return {
     quality,
     overrides: lastOfEach([...ofRegions, ...linkOverrides(quality, links)]),
@@ -104,21 +104,21 @@ function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig
   };
 }
 
-function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clientTimeout" | "k">): WorkloadConfig {
+function buildWorkload(file: ScenarioFile, hedgeInputs: Omit<HedgeDelayInputs, "clientTimeout" | "k">): WorkloadConfig {
   const {
     embedding = DEFAULT_EMBEDDING,
     findLeaderAfter,
     leaderProbes = "whenSilent",
     readFailover = "allReplicas",
     onLateReply = "keepAvoiding",
-    ...given
+    ...options
   } = workloadCodec.read(file.workload ?? {});
-  const { clientTimeout = DEFAULT_WORKLOAD.clientTimeout, k = DEFAULT_WORKLOAD.k } = given;
-  const hedgeDelay = defaultHedgeDelay({ ...beside, clientTimeout, k });
+  const { clientTimeout = DEFAULT_WORKLOAD.clientTimeout, k = DEFAULT_WORKLOAD.k } = options;
+  const hedgeDelay = defaultHedgeDelay({ ...hedgeInputs, clientTimeout, k });
   return {
     ...DEFAULT_WORKLOAD,
     askAgainAfter: hedgeDelay,
-    ...given,
+    ...options,
     findLeaderAfter: findLeaderAfter === ZERO ? undefined : (findLeaderAfter ?? hedgeDelay),
     leaderProbes: leaderProbes === "whenOverdue" ? undefined : leaderProbes,
     readFailover: readFailover === "once" ? undefined : readFailover,
@@ -130,8 +130,8 @@ function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clien
 }
 
 /** The configuration of a scenario's run, with another `seed` if given. A vector file must already be loaded. */
-export function buildRunConfig(written: ScenarioFile, seed: number = written.seed ?? 1): RunConfig {
-  const file = expandPreset(expandSettings(written).file);
+export function buildRunConfig(sourceFile: ScenarioFile, seed: number = sourceFile.seed ?? 1): RunConfig {
+  const file = expandPreset(expandSettings(sourceFile).file);
   const clocks = file.clocks === "sinceZero" ? { clocks: file.clocks } : {};
   const faults = file.faults === "together" ? { faults: file.faults } : {};
   const reach = file.reach === "narrow" ? { reach: file.reach } : {};

@@ -53,8 +53,8 @@ const indexKeys = objectCodec(indexShape);
 type IndexOptions = Decoded<typeof indexKeys>;
 
 /** Returns undefined for the kind "none". */
-export function decodeIndexOptions({ index, ...given }: IndexOptions): SearchIndexConfig | undefined {
-  return index === "none" ? undefined : { ...DEFAULT_INDEX, ...given };
+export function decodeIndexOptions({ index, ...options }: IndexOptions): SearchIndexConfig | undefined {
+  return index === "none" ? undefined : { ...DEFAULT_INDEX, ...options };
 }
 
 export function encodeIndexOptions(config: SearchIndexConfig | undefined): IndexOptions {
@@ -155,7 +155,7 @@ export const NEUTRAL_LEADERLESS_OPTIONS = collectNeutralOptions(leaderlessShape,
 
 export const leaderless = mapCodec(
   objectCodec(leaderlessShape),
-  (given): LeaderlessConfig => ({ ...DEFAULT_LEADERLESS, ...NEUTRAL_LEADERLESS_OPTIONS.omitFrom(given) }),
+  (options): LeaderlessConfig => ({ ...DEFAULT_LEADERLESS, ...NEUTRAL_LEADERLESS_OPTIONS.omitFrom(options) }),
   (settings) => settings,
 );
 

@@ -31,9 +31,9 @@ const rules = mapCodec(
 );
 
 function ruleFlags() {
-  const on = z.optional(flag);
-  const flags = Object.fromEntries(RULE_NAMES.map((name) => [name, on]));
-  return flags as Record<(typeof RULE_NAMES)[number], typeof on>;
+  const optionalFlag = z.optional(flag);
+  const flags = Object.fromEntries(RULE_NAMES.map((name) => [name, optionalFlag]));
+  return flags as Record<(typeof RULE_NAMES)[number], typeof optionalFlag>;
 }
 
 const settingText = z.string().check(z.maxLength(10_000, "must have at most 10,000 characters"));

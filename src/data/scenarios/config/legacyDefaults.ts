@@ -49,7 +49,7 @@ const LEGACY_SHARDS = { routing: "next", onJoin: "wait" } as const satisfies Sha
 /** True if a `cluster` or `workload` option with this value asks for the behaviour from before the option existed. */
 export function isLegacyValue(option: string, value: unknown): boolean {
   return Object.entries({ ...LEGACY_CLUSTER, ...LEGACY_WORKLOAD }).some(
-    ([key, old]) => key === option && old === value,
+    ([key, legacyValue]) => key === option && legacyValue === value,
   );
 }
 
@@ -78,8 +78,8 @@ const LEGACY_MAX_ID_LENGTH = 64;
 /** True when an action exceeds the limits of older versions, which ignored it: a replay has to ignore it too. */
 function exceedsLegacyLimits(action: ActionFile): boolean {
   if (action.do === "write" || action.do === "delete") return action.id.length > LEGACY_MAX_ID_LENGTH;
-  const { at, every, for: lasts, ...own } = action;
-  return Object.values(own).some(
+  const { at, every, for: duration, ...actionFields } = action;
+  return Object.values(actionFields).some(
     (value) =>
       typeof value === "string" &&
       offsetProblem(value) === undefined &&
@@ -99,11 +99,11 @@ export function defaultToProcessCrashes(actions: readonly ActionFile[]): ActionF
 }
 
 /** Omits the options that the file gives under another spelling, because a file must not have both. */
-function legacyWorkloadFor(given: Readonly<Record<string, unknown>> = {}): WorkloadFile {
+function legacyWorkloadFor(workloadOptions: Readonly<Record<string, unknown>> = {}): WorkloadFile {
   return Object.fromEntries(
     Object.entries(LEGACY_WORKLOAD).filter(([key]) => {
-      const other = otherSpellingAt(["workload", key]);
-      return other === undefined || given[other] === undefined;
+      const alias = otherSpellingAt(["workload", key]);
+      return alias === undefined || workloadOptions[alias] === undefined;
     }),
   );
 }
@@ -126,9 +126,10 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
   }
   // If the file has a `workload`, rates that it does not name are zero.
   const reach = file.reach ?? (file.actions?.some(exceedsLegacyLimits) === true ? "narrow" : undefined);
-  const has = (verb: ActionFile["do"]) => file.actions?.some((one) => currentSpelling(one.do) === verb) === true;
-  const clocks = file.clocks ?? (has("clock") ? "sinceZero" : undefined);
-  const faults = file.faults ?? (has("isolate") || has("randomFaults") ? "together" : undefined);
+  const hasAction = (verb: ActionFile["do"]) =>
+    file.actions?.some((action) => currentSpelling(action.do) === verb) === true;
+  const clocks = file.clocks ?? (hasAction("clock") ? "sinceZero" : undefined);
+  const faults = file.faults ?? (hasAction("isolate") || hasAction("randomFaults") ? "together" : undefined);
   return {
     ...file,
     ...(reach === undefined ? {} : { reach }),

@@ -17,11 +17,11 @@ import {
 import { flag, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "../parsing/validators.ts";
 import { durationCodec, durationRangeCodec, memberOrController } from "../parsing/valueCodecs.ts";
 
-const above = (low: number) => numberWithin(low, 1e12);
+const numberAbove = (low: number) => numberWithin(low, 1e12);
 
 /** The mean of an exponential distribution. A file can give the rate per millisecond instead. */
 const exponentialMean = defineCodec(
-  strictRecord({ mean: z.optional(durationCodec.check), rate: z.optional(above(1e-9)) }).check(
+  strictRecord({ mean: z.optional(durationCodec.check), rate: z.optional(numberAbove(1e-9)) }).check(
     z.refine(
       ({ mean, rate }) => (mean === undefined) !== (rate === undefined),
       'needs exactly one of "mean" and "rate".',
@@ -36,16 +36,24 @@ const distributions = {
   uniform: optionalField(durationRangeCodec),
   normal: optionalField(objectCodec({ mean: durationCodec, deviation: durationCodec })),
   exponential: optionalField(exponentialMean),
-  pareto: optionalField(objectCodec({ scale: durationCodec, shape: above(1e-6) })),
+  pareto: optionalField(objectCodec({ scale: durationCodec, shape: numberAbove(1e-6) })),
   samples: optionalField(listCodec(durationCodec, 1)),
   /** Another name for `samples`. */
   empirical: optionalField(listCodec(durationCodec, 1)),
 };
 
-const plain = objectCodec(distributions);
-type Plain = Decoded<typeof plain>;
+const distribution = objectCodec(distributions);
+type Distribution = Decoded<typeof distribution>;
 
-function modelOf({ constant, uniform, normal, exponential, pareto, empirical = [], samples = empirical }: Plain) {
+function modelOf({
+  constant,
+  uniform,
+  normal,
+  exponential,
+  pareto,
+  empirical = [],
+  samples = empirical,
+}: Distribution) {
   if (constant !== undefined) return { kind: "constant", value: constant } as const;
   if (uniform !== undefined) return { kind: "uniform", low: uniform.min, high: uniform.max } as const;
   if (normal !== undefined) return { kind: "normal", ...normal } as const;
@@ -54,7 +62,7 @@ function modelOf({ constant, uniform, normal, exponential, pareto, empirical = [
   return { kind: "samples", values: samples } as const;
 }
 
-function plainOf(model: Exclude<LatencyModel, { kind: "mixture" }>): Plain {
+function plainOf(model: Exclude<LatencyModel, { kind: "mixture" }>): Distribution {
   switch (model.kind) {
     case "constant":
       return { constant: model.value };
@@ -73,10 +81,10 @@ function plainOf(model: Exclude<LatencyModel, { kind: "mixture" }>): Plain {
 
 const FORMS = "constant, uniform, normal, exponential, pareto, mixture or samples";
 
-function formProblem(given: object): string | undefined {
-  const named = Object.keys(given).filter((key) => key !== "weight");
-  if (named.length === 1) return undefined;
-  return named.length === 0 ? `needs one of ${FORMS}` : `must have only one of ${FORMS}`;
+function formProblem(latencyOptions: object): string | undefined {
+  const distributionNames = Object.keys(latencyOptions).filter((key) => key !== "weight");
+  if (distributionNames.length === 1) return undefined;
+  return distributionNames.length === 0 ? `needs one of ${FORMS}` : `must have only one of ${FORMS}`;
 }
 
 const exactlyOneForm = z.check<object>((context) => {
@@ -84,18 +92,18 @@ const exactlyOneForm = z.check<object>((context) => {
   if (message !== undefined) context.issues.push({ code: "custom", message, input: context.value });
 });
 
-const part = withChecks(objectCodec({ weight: above(1e-9), ...distributions }), exactlyOneForm);
+const part = withChecks(objectCodec({ weight: numberAbove(1e-9), ...distributions }), exactlyOneForm);
 
 /** Flattens nested mixtures, because the file format allows only one level. */
 function flattenMixture(
   { parts }: Extract<LatencyModel, { kind: "mixture" }>,
-  whole = 1,
+  totalWeight = 1,
 ): readonly Decoded<typeof part>[] {
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
   return parts.flatMap(({ weight, model }) => {
-    const inWhole = (whole * weight) / total;
-    if (model.kind === "mixture") return flattenMixture(model, inWhole);
-    return [{ weight: whole === 1 ? weight : inWhole, ...plainOf(model) }];
+    const absoluteWeight = (totalWeight * weight) / total;
+    if (model.kind === "mixture") return flattenMixture(model, absoluteWeight);
+    return [{ weight: totalWeight === 1 ? weight : absoluteWeight, ...plainOf(model) }];
   });
 }
 
@@ -107,9 +115,9 @@ const latency = mapCodec(
     ),
     exactlyOneForm,
   ),
-  ({ mixture, ...rest }): LatencyModel =>
+  ({ mixture, ...fields }): LatencyModel =>
     mixture === undefined
-      ? modelOf(rest)
+      ? modelOf(fields)
       : { kind: "mixture", parts: mixture.map(({ weight, ...model }) => ({ weight, model: modelOf(model) })) },
   (model) => (model.kind === "mixture" ? { mixture: flattenMixture(model) } : plainOf(model)),
 );
@@ -127,10 +135,10 @@ export const qualityShape = {
 const quality = objectCodec(qualityShape);
 
 /** The quality `base` of a link, changed by the values that a file gives. */
-export function overrideLinkQuality(base: LinkQuality, given: Decoded<typeof quality>): LinkQuality {
-  const { latency, loss, duplication, reordering, bandwidth = base.bandwidth ?? 0 } = given;
+export function overrideLinkQuality(base: LinkQuality, overrides: Decoded<typeof quality>): LinkQuality {
+  const { latency, loss, duplication, reordering, bandwidth = base.bandwidth ?? 0 } = overrides;
   // Latencies for kinds of messages stay, unless the file gives a new latency for all messages.
-  const latencyByClass = { ...(latency === undefined ? base.latencyByClass : {}), ...given.latencyByClass };
+  const latencyByClass = { ...(latency === undefined ? base.latencyByClass : {}), ...overrides.latencyByClass };
   return {
     latency: latency ?? base.latency,
     ...(Object.keys(latencyByClass).length === 0 ? {} : { latencyByClass }),

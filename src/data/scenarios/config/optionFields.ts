@@ -59,9 +59,9 @@ export type OptionsFor<Config> = {
   readonly [Key in keyof Config]-?: NonNullable<Config[Key]> extends Micros ? Required<OptionField> : OptionField;
 };
 
-export function option<Of extends Part, const Neutral extends Encoded<Of> = never>(
-  part: Of,
-  facts: OptionFacts<Decoded<Of>, Neutral>,
+export function option<Field extends Part, const Neutral extends Encoded<Field> = never>(
+  part: Field,
+  facts: OptionFacts<Decoded<Field>, Neutral>,
 ) {
   return { ...optionalField(part), facts };
 }
@@ -76,10 +76,10 @@ export function listOptionFields(shape: CodecShape): readonly (readonly [name: s
   return Object.entries(shape).filter((entry): entry is [string, OptionField] => "facts" in entry[1]);
 }
 
-/** The first duration in `given` that is out of range. `path` leads to `given`. */
-export function findRangeProblem(shape: CodecShape, path: JsonPath, given: unknown): ScenarioProblem | undefined {
+/** The first duration in `options` that is out of range. `path` leads to `options`. */
+export function findRangeProblem(shape: CodecShape, path: JsonPath, options: unknown): ScenarioProblem | undefined {
   return findFirstProblem(listOptionFields(shape), ([name, { range }]) => {
-    const text = valueAt(given, [name]);
+    const text = valueAt(options, [name]);
     if (range === undefined || typeof text !== "string") return undefined;
     const refuse = (message: string) => problemAt([...path, name], message, text);
     const value = parseDuration(text);
@@ -97,13 +97,13 @@ type WithoutNeutral<Shape, Options> = {
 
 /**
  * The neutral values of a section. The fields of released configurations must keep their sequence: options with a
- * neutral value follow the others, beginning with `first`.
+ * neutral value follow the others, beginning with `leadingKeys`.
  */
 export function collectNeutralOptions<Shape extends CodecShape>(
   shape: Shape,
-  first: readonly (keyof Shape & string)[] = [],
+  leadingKeys: readonly (keyof Shape & string)[] = [],
 ) {
-  const rank = (name: string): number => (first.includes(name) ? first.indexOf(name) : first.length);
+  const rank = (name: string): number => (leadingKeys.includes(name) ? leadingKeys.indexOf(name) : leadingKeys.length);
   const neutrals = listOptionFields(shape)
     .flatMap(([name, { facts, read }]) =>
       "neutral" in facts ? [{ name, inFile: facts.neutral, inModel: read(facts.neutral) }] : [],
@@ -113,12 +113,12 @@ export function collectNeutralOptions<Shape extends CodecShape>(
     values: Object.fromEntries(neutrals.map(({ name, inFile }) => [name, inFile])),
     /** Removes neutral values from decoded options, so that spelling one out does not change the run hash. */
     omitFrom<Options extends Readonly<Record<string, unknown>>>(options: Options): WithoutNeutral<Shape, Options> {
-      const kept: Record<string, unknown> = { ...options };
+      const remainingOptions: Record<string, unknown> = { ...options };
       for (const { name, inModel } of neutrals) {
-        delete kept[name];
-        if (options[name] !== undefined && options[name] !== inModel) kept[name] = options[name];
+        delete remainingOptions[name];
+        if (options[name] !== undefined && options[name] !== inModel) remainingOptions[name] = options[name];
       }
-      return kept as WithoutNeutral<Shape, Options>;
+      return remainingOptions as WithoutNeutral<Shape, Options>;
     },
   };
 }

@@ -7,14 +7,15 @@ export function readOption(file: object, path: string): unknown {
 
 /** A copy with the option set to `value`, or without the option if `value` is undefined. The value is not checked. */
 export function withOption<File extends object>(file: File, path: string, value: unknown): File {
-  const [key = "", ...rest] = path.split(".");
+  const [key = "", ...innerKeys] = path.split(".");
   if (value === undefined && readOption(file, path) === undefined) return file;
-  const inner = rest.length === 0 ? value : withOption(Object(Reflect.get(file, key)), rest.join("."), value);
-  const copy = { ...file, [key]: inner };
-  if (inner === undefined) Reflect.deleteProperty(copy, key);
-  return copy;
+  const innerValue =
+    innerKeys.length === 0 ? value : withOption(Object(Reflect.get(file, key)), innerKeys.join("."), value);
+  const updated = { ...file, [key]: innerValue };
+  if (innerValue === undefined) Reflect.deleteProperty(updated, key);
+  return updated;
 }
 
 export function withoutOptions<File extends object>(file: File, paths: readonly string[]): File {
-  return paths.reduce((kept, path) => withOption(kept, path, undefined), file);
+  return paths.reduce((remaining, path) => withOption(remaining, path, undefined), file);
 }

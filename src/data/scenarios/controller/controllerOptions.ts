@@ -45,7 +45,7 @@ const members = defineCodec(
     ],
     { error: MEMBERS_ERROR },
   ),
-  (given): "separate" | "shared" | readonly MemberSite[] => (typeof given === "string" ? given : given.map(readSite)),
+  (sites): "separate" | "shared" | readonly MemberSite[] => (typeof sites === "string" ? sites : sites.map(readSite)),
   (sites) => (typeof sites === "string" ? sites : sites.map(writeSite)),
 );
 

@@ -20,12 +20,12 @@ const RENEWED_BY_PINGS = [
   ["lease", "a healthy leader would lose its lease"],
 ] as const;
 
-function checkTimeouts(given: ControllerFile): Problem {
-  const config = controllerCodec.read(given);
+function checkTimeouts(controllerOptions: ControllerFile): Problem {
+  const config = controllerCodec.read(controllerOptions);
   return findFirstProblem(RENEWED_BY_PINGS, ([option, consequence]) => {
     const timeout = config[option];
     if (timeout === undefined || timeout > config.pingInterval) return undefined;
-    const value = `${given[option] === undefined ? "the default of " : ""}${serializeDuration(timeout)}`;
+    const value = `${controllerOptions[option] === undefined ? "the default of " : ""}${serializeDuration(timeout)}`;
     return problemAt(
       [...PATH, option],
       `${value} is not longer than "pingInterval" (${serializeDuration(config.pingInterval)}), so ${consequence}. Raise "${option}" or lower "pingInterval".`,
@@ -33,8 +33,8 @@ function checkTimeouts(given: ControllerFile): Problem {
   });
 }
 
-function checkDropTimeout({ cluster }: ScenarioFile, given: ControllerFile): Problem {
-  const { dropFollowerAfter } = controllerCodec.read(given);
+function checkDropTimeout({ cluster }: ScenarioFile, controllerOptions: ControllerFile): Problem {
+  const { dropFollowerAfter } = controllerCodec.read(controllerOptions);
   const heartbeat = cluster?.heartbeatInterval ?? serializeDuration(DEFAULT_CLUSTER.heartbeatInterval);
   if (dropFollowerAfter === undefined || dropFollowerAfter > parseDuration(heartbeat)) return undefined;
   return problemAt(
@@ -56,17 +56,17 @@ function checkCounts(file: ScenarioFile, { minInSync = 1, minFollowers = 0 }: Co
 }
 
 function listPlaceNames({ cluster, shards }: ScenarioFile): readonly string[] {
-  const places = shards === undefined ? cluster?.regions : buildShardsConfig(shards).zones;
-  return (places ?? []).map(({ name }) => name);
+  const sites = shards === undefined ? cluster?.regions : buildShardsConfig(shards).zones;
+  return (sites ?? []).map(({ name }) => name);
 }
 
 function describeMachines(file: ScenarioFile): { isMachine(name: string): boolean; machines: string; place: string } {
   const { shards } = file;
   const count = shards === undefined ? replicaCountOf(file) : buildShardsConfig(shards).machines;
-  const [prefix, noun, place] = shards === undefined ? ["r", "replicas", "regions"] : ["m", "machines", "zones"];
+  const [prefix, noun, siteNoun] = shards === undefined ? ["r", "replicas", "regions"] : ["m", "machines", "zones"];
   const isMachine = (name: string): boolean =>
     MACHINE_NAME.test(name) && name.startsWith(prefix) && Number(name.slice(1)) <= count;
-  return { isMachine, machines: `one of the ${noun} ${prefix}1 to ${prefix}${count}`, place };
+  return { isMachine, machines: `one of the ${noun} ${prefix}1 to ${prefix}${count}`, place: siteNoun };
 }
 
 function checkMembers(file: ScenarioFile, { members = "separate", firstMember, region }: ControllerFile): Problem {
@@ -86,11 +86,11 @@ function checkMembers(file: ScenarioFile, { members = "separate", firstMember, r
     );
   const zones = listPlaceNames(file).filter((name) => !MACHINE_NAME.test(name));
   const expected = `${machines}${zones.length === 0 ? "" : `, one of the ${place} ${zones.join(", ")},`} or "separate"`;
-  return findFirstProblem(members, (name, at) => {
-    const path = [...PATH, "members", at];
+  return findFirstProblem(members, (name, index) => {
+    const path = [...PATH, "members", index];
     if (!isMachine(name))
       return name === "separate" || zones.includes(name) ? undefined : problemAt(path, `must be ${expected}`, name);
-    return members.indexOf(name) < at
+    return members.indexOf(name) < index
       ? problemAt(path, `${name} is listed twice. A machine runs at most one member.`)
       : undefined;
   });
@@ -109,8 +109,8 @@ function checkRegion(file: ScenarioFile, { region }: ControllerFile): Problem {
 }
 
 export function validateController(file: ScenarioFile): Problem {
-  const given = file.cluster?.controller;
-  if (given === undefined) return undefined;
+  const controllerOptions = file.cluster?.controller;
+  if (controllerOptions === undefined) return undefined;
   if (!hasLeader(shapeOfScenario(file).cluster))
     return problemAt(
       PATH,
@@ -119,28 +119,32 @@ export function validateController(file: ScenarioFile): Problem {
   // A saved run must open even if the user has since changed the timeouts, replicas or regions. The model tolerates that.
   if (file.inclusive) return undefined;
   return (
-    checkTimeouts(given) ??
-    checkDropTimeout(file, given) ??
-    checkCounts(file, given) ??
-    checkRegion(file, given) ??
-    checkMembers(file, given)
+    checkTimeouts(controllerOptions) ??
+    checkDropTimeout(file, controllerOptions) ??
+    checkCounts(file, controllerOptions) ??
+    checkRegion(file, controllerOptions) ??
+    checkMembers(file, controllerOptions)
   );
 }
 
 export function validateMetadata(file: ScenarioFile): Problem {
-  const first = file.cluster?.metadata?.firstMember;
-  if (first === undefined || file.inclusive) return undefined;
+  const firstMember = file.cluster?.metadata?.firstMember;
+  if (firstMember === undefined || file.inclusive) return undefined;
   const { isMachine, machines } = describeMachines(file);
-  return isMachine(first) ? undefined : problemAt(["cluster", "metadata", "firstMember"], `must be ${machines}`, first);
+  return isMachine(firstMember)
+    ? undefined
+    : problemAt(["cluster", "metadata", "firstMember"], `must be ${machines}`, firstMember);
 }
 
 /** The names by which a partition can place members. A saved run may name any, because its members may have changed. */
 export function listOwnMachineMembers(file: ScenarioFile): readonly string[] {
   const { members, minMembers = 0 } = file.cluster?.controller ?? {};
-  const hasOwnMachine = (at: number): boolean => {
-    if (members === "shared") return file.shards === undefined && at >= replicaCountOf(file) && at < minMembers;
-    return Array.isArray(members) && at < members.length && !MACHINE_NAME.test(members[at] ?? "");
+  const hasOwnMachine = (index: number): boolean => {
+    if (members === "shared") return file.shards === undefined && index >= replicaCountOf(file) && index < minMembers;
+    return Array.isArray(members) && index < members.length && !MACHINE_NAME.test(members[index] ?? "");
   };
-  const positions = Array.from({ length: MAX_LISTED_MEMBERS }, (_, at) => at);
-  return positions.filter((at) => file.inclusive || hasOwnMachine(at)).map((at) => nameOf(controllerMemberId(at + 1)));
+  const positions = Array.from({ length: MAX_LISTED_MEMBERS }, (_, index) => index);
+  return positions
+    .filter((index) => file.inclusive || hasOwnMachine(index))
+    .map((index) => nameOf(controllerMemberId(index + 1)));
 }

@@ -20,7 +20,7 @@ function createMemberCounter(actions: readonly ActionFile[], config: RunConfig):
   if (config.shards === undefined) return highestReplica(memberCount(config), actions).at;
   const startOf = ({ at, every }: ActionFile): number => parseDuration(at ?? every ?? "0s");
   const joinTimes = actions.filter((action) => action.do === "addMachine").map(startOf);
-  return (action) => memberCount(config) + joinTimes.filter((at) => at <= startOf(action)).length;
+  return (action) => memberCount(config) + joinTimes.filter((joinTime) => joinTime <= startOf(action)).length;
 }
 
 /** An unlisted controller joins the unlisted replicas, so it is alone if the groups list every replica. */
@@ -31,7 +31,7 @@ export function warnAboutUnlistedController(actions: readonly ActionFile[], conf
   return actions.flatMap((action, position) => {
     if (action.do !== "partition") return [];
     const groups = resolveListedGroups(action.groups, config);
-    const listed = groups.flat();
+    const listedMembers = groups.flat();
     // The page writes `alone`, and may name the controller only to record where the unlisted members were.
     const isPinned =
       action.alone !== true && groups.some((group) => group.includes(CONTROLLER) && group.some(isReplica));
@@ -40,8 +40,9 @@ export function warnAboutUnlistedController(actions: readonly ActionFile[], conf
         'cannot choose the side of the controller, whose members stay with their machines. Remove "controller" from the group.';
       return [formatScenarioProblem(problemAt(["actions", position, "groups"], message))];
     }
-    if (listed.includes(CONTROLLER) || listed.filter(isReplica).length < countMembersAt(action)) return [];
-    if (members.length > 0 && members.every((member) => listed.includes(member))) return [];
+    if (listedMembers.includes(CONTROLLER) || listedMembers.filter(isReplica).length < countMembersAt(action))
+      return [];
+    if (members.length > 0 && members.every((member) => listedMembers.includes(member))) return [];
     const message = `lists every ${config.shards === undefined ? "replica" : "machine"} but not the controller, so no side can reach ${members.length === 0 ? "the controller" : "its members on other machines"}. Add "controller" to a group, or give it a group of its own.`;
     return [formatScenarioProblem(problemAt(["actions", position, "groups"], message))];
   });

@@ -49,35 +49,39 @@ function parseSettings(
   file: ScenarioFile,
   preset: Preset | undefined,
 ): Pick<ExpandedSettings, "given"> | { readonly problem: ScenarioProblem } {
-  const given: Record<string, SettingValue> = {};
+  const explicitValues: Record<string, SettingValue> = {};
   for (const [name, value] of Object.entries(file.cluster?.settings ?? {})) {
     if (preset === undefined && file.cluster?.preset !== undefined)
       return settingProblem(name, 'needs the protocol of the preset. Remove "mode" and "controller", or this setting.');
     if (preset && (name === NODES.name || findFixed(preset.database.settings, name))) continue;
     const row = preset && findRow(preset.database.settings, name);
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
-    if (row.name in given) return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
-    const rival = row.options.find((path) => readOption(file, path) !== undefined);
-    if (rival !== undefined)
-      return settingProblem(name, `sets "${rival}", which is also given. Keep only one of them.`);
+    if (row.name in explicitValues)
+      return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
+    const conflictingOption = row.options.find((path) => readOption(file, path) !== undefined);
+    if (conflictingOption !== undefined)
+      return settingProblem(name, `sets "${conflictingOption}", which is also given. Keep only one of them.`);
     const parsed = parseSetting(row, value);
     if ("problem" in parsed) return settingProblem(name, parsed.problem, value);
-    given[row.name] = parsed.value;
+    explicitValues[row.name] = parsed.value;
   }
-  return { given };
+  return { given: explicitValues };
 }
 
-function buildMappedConfig(written: ScenarioFile): MappedConfig {
-  const file = expandPreset(written);
+function buildMappedConfig(sourceFile: ScenarioFile): MappedConfig {
+  const file = expandPreset(sourceFile);
   return { cluster: buildCluster(file), shards: file.shards && buildShardsConfig(file.shards) };
 }
 
 /** A setting that the scenario omits keeps the value that the preset and the ordinary options give it. */
-function completeValues(group: SettingGroup, config: MappedConfig, given: SettingValues): SettingValues {
-  const reading = group.read(config);
-  const current = reading && "values" in reading ? reading.values : {};
+function completeValues(group: SettingGroup, config: MappedConfig, explicitValues: SettingValues): SettingValues {
+  const groupReading = group.read(config);
+  const current = groupReading && "values" in groupReading ? groupReading.values : {};
   return Object.fromEntries(
-    listRows(group).map((row) => [row.name, present(given[row.name] ?? current[row.name] ?? row.default, row.name)]),
+    listRows(group).map((row) => [
+      row.name,
+      present(explicitValues[row.name] ?? current[row.name] ?? row.default, row.name),
+    ]),
   );
 }
 
@@ -87,24 +91,27 @@ function addOption(file: ScenarioFile, [path, value]: readonly [string, unknown]
   return withOption(path.startsWith("workload.") ? withWorkloadSection(file) : file, path, value);
 }
 
-function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSettings {
-  const names = Object.keys(group.settings).filter((name) => name in before.given);
-  const last = names.at(-1);
-  if (last === undefined || before.problem !== undefined) return before;
-  const config = buildMappedConfig(before.file);
-  const wanted = completeValues(group, config, before.given);
+function expandGroup(previous: ExpandedSettings, group: SettingGroup): ExpandedSettings {
+  const names = Object.keys(group.settings).filter((name) => name in previous.given);
+  const lastName = names.at(-1);
+  if (lastName === undefined || previous.problem !== undefined) return previous;
+  const config = buildMappedConfig(previous.file);
+  const target = completeValues(group, config, previous.given);
   // A correction could not change an ordinary option. Such a cluster gets the warning for ordinary options instead.
   const isMixed = listRows(group).some(({ options }) =>
-    options.some((path) => readOption(before.file, path) !== undefined),
+    options.some((path) => readOption(previous.file, path) !== undefined),
   );
-  const { values, rule } = (isMixed ? undefined : group.correct?.(wanted, config)) ?? { values: wanted, rule: "" };
+  const { values, rule } = (isMixed ? undefined : group.correct?.(target, config)) ?? {
+    values: target,
+    rule: "",
+  };
   const refusal = group.check?.(values, config);
-  if (refusal !== undefined) return { ...before, ...settingProblem(last, refusal) };
+  if (refusal !== undefined) return { ...previous, ...settingProblem(lastName, refusal) };
 
-  const file = Object.entries(group.write(values, config)).reduce(addOption, before.file);
+  const file = Object.entries(group.write(values, config)).reduce(addOption, previous.file);
   const active = spellValues(group, values);
-  const changes = formatAssignments(pickChanged(active, spellValues(group, wanted)));
-  const idle = names.filter((name) => !(name in active) && values[name] !== group.settings[name]?.default);
+  const changes = formatAssignments(pickChanged(active, spellValues(group, target)));
+  const unused = names.filter((name) => !(name in active) && values[name] !== group.settings[name]?.default);
   const actual = isMixed ? readSettings([group], buildMappedConfig(file)) : active;
   const overridden = names.filter((name) => name in active && name in actual && actual[name] !== active[name]);
   const warnings = [
@@ -112,59 +119,66 @@ function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSet
       ? []
       : `An ordinary option interferes with ${formatList(overridden)}, so the cluster runs with ${formatAssignments(actual)}. Use only the database’s settings.`,
     changes === "" ? [] : `${rule} Like the database, the simulation uses ${changes}.`,
-    idle.length === 0 ? [] : `With ${formatAssignments(active)}, setting ${formatList(idle, "or")} has no effect.`,
+    unused.length === 0 ? [] : `With ${formatAssignments(active)}, setting ${formatList(unused, "or")} has no effect.`,
     group.approximate?.(values, config) ?? [],
   ].flat();
   return {
-    ...before,
-    given: isMixed ? before.given : { ...before.given, ...wanted },
+    ...previous,
+    given: isMixed ? previous.given : { ...previous.given, ...target },
     file,
-    entered: isMixed ? before.entered : { ...before.entered, ...values },
-    warnings: [...before.warnings, ...warnings],
+    entered: isMixed ? previous.entered : { ...previous.entered, ...values },
+    warnings: [...previous.warnings, ...warnings],
   };
 }
 
-function expandNodes(before: ExpandedSettings, preset: Preset, value: unknown): ExpandedSettings {
-  if (value === undefined || before.problem !== undefined) return before;
-  const placed = placeOnNodes(before.file, preset, value, before.given);
-  return { ...before, ...("problem" in placed ? settingProblem(NODES.name, placed.problem, value) : placed) };
+function expandNodes(previous: ExpandedSettings, preset: Preset, value: unknown): ExpandedSettings {
+  if (value === undefined || previous.problem !== undefined) return previous;
+  const placement = placeOnNodes(previous.file, preset, value, previous.given);
+  return {
+    ...previous,
+    ...("problem" in placement ? settingProblem(NODES.name, placement.problem, value) : placement),
+  };
 }
 
 /** A setting that is not simulated is accepted only with the value that the simulation assumes for this cluster. */
-function checkFixed(expanded: ExpandedSettings, preset: Preset, settings: object): ExpandedSettings {
-  if (expanded.problem !== undefined) return expanded;
+function checkFixed(expansion: ExpandedSettings, preset: Preset, settings: object): ExpandedSettings {
+  if (expansion.problem !== undefined) return expansion;
   for (const [name, value] of Object.entries(settings)) {
-    const fixed = findFixed(preset.database.settings, name);
-    if (fixed === undefined) continue;
-    const holds = fixed.when?.(buildMappedConfig(expanded.file)) ?? true;
-    const assumed = fixed.valueIn?.(buildMappedConfig(expanded.file)) ?? fixed.value;
-    if (holds && hasFixedValue({ ...fixed, value: assumed }, value)) continue;
-    const assumption = holds ? ` The results then assume ${name}=${assumed}.` : "";
-    return { ...expanded, ...settingProblem(name, `${explainUnknownSetting(name, preset)}${assumption}`) };
+    const fixedSetting = findFixed(preset.database.settings, name);
+    if (fixedSetting === undefined) continue;
+    const isApplicable = fixedSetting.when?.(buildMappedConfig(expansion.file)) ?? true;
+    const assumedValue = fixedSetting.valueIn?.(buildMappedConfig(expansion.file)) ?? fixedSetting.value;
+    if (isApplicable && hasFixedValue({ ...fixedSetting, value: assumedValue }, value)) continue;
+    const assumption = isApplicable ? ` The results then assume ${name}=${assumedValue}.` : "";
+    return { ...expansion, ...settingProblem(name, `${explainUnknownSetting(name, preset)}${assumption}`) };
   }
-  return expanded;
+  return expansion;
 }
 
 function setsSize(group: SettingGroup): boolean {
   return listRows(group).some(({ options: [path] }) => path === "cluster.replicas" || path === "shards.count");
 }
 
-export function expandSettings(written: ScenarioFile): ExpandedSettings {
+export function expandSettings(sourceFile: ScenarioFile): ExpandedSettings {
   const empty: ExpandedSettings = {
-    file: withOption(written, "cluster.settings", undefined),
+    file: withOption(sourceFile, "cluster.settings", undefined),
     given: {},
     entered: {},
     warnings: [],
   };
-  if (written.cluster?.settings === undefined) return empty;
-  const preset = findAppliedPreset(written);
-  const parsed = { ...empty, ...parseSettings(written, preset) };
+  if (sourceFile.cluster?.settings === undefined) return empty;
+  const preset = findAppliedPreset(sourceFile);
+  const parsed = { ...empty, ...parseSettings(sourceFile, preset) };
   if (preset === undefined) return parsed;
-  const [{ groups }, settings] = [preset.database.settings, written.cluster.settings];
-  const sized = expandNodes(groups.filter(setsSize).reduce(expandGroup, parsed), preset, settings[NODES.name]);
-  const expanded = checkFixed(groups.filter((group) => !setsSize(group)).reduce(expandGroup, sized), preset, settings);
-  const { count, machines } = expanded.file.shards ?? {};
-  if (count === written.shards?.count || machines !== undefined) return expanded;
+  const [{ groups }, settings] = [preset.database.settings, sourceFile.cluster.settings];
+  const resized = expandNodes(groups.filter(setsSize).reduce(expandGroup, parsed), preset, settings[NODES.name]);
+  const expansion = checkFixed(
+    groups.filter((group) => !setsSize(group)).reduce(expandGroup, resized),
+    preset,
+    settings,
+  );
+  const { count, machines } = expansion.file.shards ?? {};
+  if (count === sourceFile.shards?.count || machines !== undefined) return expansion;
   const assumption = `The shards are placed on ${DEFAULT_SHARDS.machines} machines. Set "nodes" to your number of data nodes.`;
-  return { ...expanded, warnings: [...expanded.warnings, assumption] };
+  return { ...expansion, warnings: [...expansion.warnings, assumption] };
 }

@@ -29,8 +29,8 @@ export function countNodes({ cluster: { controller, replicaCount }, shards }: Ma
 }
 
 /** The nodes that the preset has for this many copies if it has no shards. */
-export function countUsualNodes({ cluster }: Preset, copies: number): number {
-  return Math.max(copies, cluster.controller?.minMembers ?? 0);
+export function countUsualNodes({ cluster }: Preset, replicaCount: number): number {
+  return Math.max(replicaCount, cluster.controller?.minMembers ?? 0);
 }
 
 /** The ordinary option that means the same as `nodes`. */
@@ -43,31 +43,35 @@ export function nameOption({ database }: Preset, path: OptionPath): string {
   return listRows(...database.settings.groups).find(({ options }) => options[0] === path)?.name ?? path;
 }
 
-/** `file` already has the options for the copies and shards in `given`. A problem completes a sentence about `nodes`. */
+/** `file` already has the options for the copies and shards in `explicitValues`. A problem completes a sentence about `nodes`. */
 export function placeOnNodes(
   file: ScenarioFile,
   preset: Preset,
   value: unknown,
-  given: SettingValues,
+  explicitValues: SettingValues,
 ): { readonly file: ScenarioFile } | { readonly problem: string } {
   const parsed = parseSetting(NODES, value);
   if ("problem" in parsed) return parsed;
   const nodes = Number(parsed.value);
   const option = findNodesOption(preset, file.shards !== undefined);
-  const rival = readOption(file, option) ?? nodes;
-  if (rival !== nodes) return { problem: `sets "${option}", which is also given as ${rival}. Keep only one of them.` };
+  const explicitCount = readOption(file, option) ?? nodes;
+  if (explicitCount !== nodes)
+    return { problem: `sets "${option}", which is also given as ${explicitCount}. Keep only one of them.` };
   if (option === "cluster.replicas") return { file: withOption(file, option, nodes) };
 
-  const copies = file.cluster?.replicas ?? Math.min(preset.cluster.replicas, nodes);
-  if (copies > nodes) {
+  const replicaCount = file.cluster?.replicas ?? Math.min(preset.cluster.replicas, nodes);
+  if (replicaCount > nodes) {
     const setting = nameOption(preset, "cluster.replicas");
-    return { problem: `${plural(nodes, "node")} cannot hold ${copies} copies. Add nodes, or lower "${setting}".` };
+    return {
+      problem: `${plural(nodes, "node")} cannot hold ${replicaCount} copies. Add nodes, or lower "${setting}".`,
+    };
   }
-  const chosen = file.shards?.count ?? given[nameOption(preset, "shards.count")];
-  const count = Number(chosen ?? preset.database.settings.countShards?.(nodes, copies) ?? 1);
-  const sized = withOption(file, "cluster.replicas", copies);
-  if (file.shards === undefined && count === 1 && nodes === countUsualNodes(preset, copies)) return { file: sized };
-  return { file: { ...sized, shards: { ...file.shards, count, machines: nodes } } };
+  const chosenShardCount = file.shards?.count ?? explicitValues[nameOption(preset, "shards.count")];
+  const count = Number(chosenShardCount ?? preset.database.settings.countShards?.(nodes, replicaCount) ?? 1);
+  const sizedFile = withOption(file, "cluster.replicas", replicaCount);
+  if (file.shards === undefined && count === 1 && nodes === countUsualNodes(preset, replicaCount))
+    return { file: sizedFile };
+  return { file: { ...sizedFile, shards: { ...file.shards, count, machines: nodes } } };
 }
 
 /** A flag for the number of nodes overrides the scenario's number, in whichever spelling each has it. */

@@ -25,8 +25,8 @@ const FEATURES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Explains that an unknown action or option is not simulated. Returns undefined if it may just be a misspelling. */
-export function explainNotSimulated(name: string, known: readonly string[]): string | undefined {
-  if (known.some((word) => word.toLowerCase() === name.toLowerCase())) return undefined;
+export function explainNotSimulated(name: string, knownNames: readonly string[]): string | undefined {
+  if (knownNames.some((word) => word.toLowerCase() === name.toLowerCase())) return undefined;
   const words = name
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .replace(/[_.-]/g, " ")

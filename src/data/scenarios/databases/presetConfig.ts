@@ -70,11 +70,11 @@ export function pickHardware(cluster: ClusterConfig): Partial<ClusterConfig> {
  * hardware and network stay, except for settings that name a replica or a controller which may no longer exist.
  */
 export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
-  const fresh = buildPresetCluster(preset);
+  const presetCluster = buildPresetCluster(preset);
   const { searchIndex, regions } = config.cluster;
-  const keepsReplicas = fresh.replicaCount === config.cluster.replicaCount;
+  const keepsReplicas = presetCluster.replicaCount === config.cluster.replicaCount;
   const cluster: ClusterConfig = {
-    ...fresh,
+    ...presetCluster,
     ...pickHardware(config.cluster),
     ...(searchIndex && { searchIndex: keepsReplicas ? searchIndex : { ...searchIndex, replicas: "all" } }),
     regions: keepsReplicas ? regions : [],
@@ -96,10 +96,10 @@ export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
 }
 
 /** Where the controller runs is a choice of each deployment, like its size. */
-const UNPLACED = { region: undefined, members: undefined, firstMember: undefined };
+const WITHOUT_PLACEMENT = { region: undefined, members: undefined, firstMember: undefined };
 
-/** The replication settings that are in effect, as comparable text, without the options in `ignored`. */
-function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string {
+/** The replication settings that are in effect, as comparable text, without the options in `ignoredPaths`. */
+function fingerprint(cluster: ClusterConfig, ignoredPaths: readonly string[]): string {
   const { mode, rules, controller, heartbeatInterval, readQuorum, changeCounts, refreshInterval = ZERO } = cluster;
   const options = clusterCodec.write({
     mode,
@@ -113,10 +113,10 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
     heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
     predecessorTimeout: cluster.predecessorTimeout,
     fetchGrace: cluster.fetchGrace,
-    controller: controller && { ...controller, ...UNPLACED, uncleanElection: allowsUncleanElection(cluster) },
+    controller: controller && { ...controller, ...WITHOUT_PLACEMENT, uncleanElection: allowsUncleanElection(cluster) },
     leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
   });
-  return JSON.stringify(withoutOptions({ cluster: options }, ignored));
+  return JSON.stringify(withoutOptions({ cluster: options }, ignoredPaths));
 }
 
 /** Runs of earlier releases lack these options, and are still based on their preset. */
@@ -134,20 +134,20 @@ function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
   const { groups } = preset.database.settings;
   const config = { cluster };
   const adjustable = groups.flatMap((group) => listMappedOptions(group, config));
-  const usual = buildPresetCluster(preset, cluster.replicaCount);
-  const lagFollowsTimeout = [cluster, usual].every(
+  const presetCluster = buildPresetCluster(preset, cluster.replicaCount);
+  const doesLagFollowTimeout = [cluster, presetCluster].every(
     ({ controller }) => controller?.maxLag === controller?.failoverAfter,
   );
-  const ignored = [
+  const ignoredPaths = [
     ...adjustable,
     "cluster.controller.failoverAfter",
     ...NEWER_OPTIONS,
-    ...(usual.controller?.keepsTimers && !cluster.controller?.keepsTimers ? ELECTION_TIMES : []),
-    ...(lagFollowsTimeout ? ["cluster.controller.maxLag"] : []),
+    ...(presetCluster.controller?.keepsTimers && !cluster.controller?.keepsTimers ? ELECTION_TIMES : []),
+    ...(doesLagFollowTimeout ? ["cluster.controller.maxLag"] : []),
   ];
   return (
     selectVariant(preset, readSettings(groups, config)) === preset &&
-    fingerprint(cluster, ignored) === fingerprint(usual, ignored)
+    fingerprint(cluster, ignoredPaths) === fingerprint(presetCluster, ignoredPaths)
   );
 }
 

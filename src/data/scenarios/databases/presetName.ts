@@ -8,13 +8,13 @@ import { suggestWord } from "../validation/didYouMean.ts";
 export const ACCEPTED_PRESETS = [...PRESET_NAMES, ...PRESET_ALIASES] as const;
 
 /** Ends the current sentence, and says what to use instead of an unknown preset. Empty if nothing is close. */
-export function adviseOnPreset(given: string): string {
-  const isGiven = (word: string) => word.toLowerCase() === given.toLowerCase();
+export function adviseOnPreset(enteredName: string): string {
+  const isGiven = (word: string) => word.toLowerCase() === enteredName.toLowerCase();
   const missing = DATABASES_WITHOUT_PRESET.find(({ title }) => isGiven(title));
   if (missing !== undefined) return `. ${missing.reason}`;
-  const related = PRESETS.filter(({ keywords }) => keywords.some(isGiven));
-  if (related.length === 0) return suggestWord(given, ACCEPTED_PRESETS);
-  return `. The closest preset is ${related.map(({ name, title }) => `"${name}" (${title})`).join(" or ")}.`;
+  const relatedPresets = PRESETS.filter(({ keywords }) => keywords.some(isGiven));
+  if (relatedPresets.length === 0) return suggestWord(enteredName, ACCEPTED_PRESETS);
+  return `. The closest preset is ${relatedPresets.map(({ name, title }) => `"${name}" (${title})`).join(" or ")}.`;
 }
 
 export const presetName = z.enum(ACCEPTED_PRESETS, {

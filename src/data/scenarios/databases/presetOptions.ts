@@ -16,32 +16,35 @@ type ClusterFile = NonNullable<ScenarioFile["cluster"]>;
 type ControllerFile = NonNullable<ClusterFile["controller"]>;
 
 /** An option that a program sets to `undefined` counts as omitted. */
-function override<Options extends object>(base: Options, given: Options | undefined): Options {
-  return { ...base, ...Object.fromEntries(Object.entries(given ?? {}).filter(([, value]) => value !== undefined)) };
+function override<Options extends object>(base: Options, overrides: Options | undefined): Options {
+  return { ...base, ...Object.fromEntries(Object.entries(overrides ?? {}).filter(([, value]) => value !== undefined)) };
 }
 
 /** True if the given options select another protocol, in which the preset's options would be invalid or misleading. */
-function changesProtocol(preset: Preset, given: ClusterFile): boolean {
+function changesProtocol(preset: Preset, overrides: ClusterFile): boolean {
   const protocol = (cluster: ClusterFile) => protocolOf(shapeOfScenario({ cluster }).cluster);
-  return protocol(override<ClusterFile>(preset.cluster, given)) !== protocol(preset.cluster);
+  return protocol(override<ClusterFile>(preset.cluster, overrides)) !== protocol(preset.cluster);
 }
 
 /** The author cannot omit a preset's lease, so a lease of zero removes it. A region makes the controller separate. */
-function mergeController(base: ControllerFile, given: ControllerFile | undefined): ControllerFile {
-  const { lease, ...others } = override(given?.region === undefined ? base : withoutOptions(base, ["members"]), given);
-  return lease === undefined || parseDuration(lease) === 0 ? others : { ...others, lease };
+function mergeController(base: ControllerFile, overrides: ControllerFile | undefined): ControllerFile {
+  const { lease, ...otherOptions } = override(
+    overrides?.region === undefined ? base : withoutOptions(base, ["members"]),
+    overrides,
+  );
+  return lease === undefined || parseDuration(lease) === 0 ? otherOptions : { ...otherOptions, lease };
 }
 
-function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
+function mergeCluster({ cluster }: Preset, overrides: ClusterFile): ClusterFile {
   const { writeQuorum, controller, leaderless, metadata, rules }: ClusterFile = cluster;
-  const { replicas = cluster.replicas } = given;
+  const { replicas = cluster.replicas } = overrides;
   return {
-    ...override<ClusterFile>(cluster, given),
-    ...(writeQuorum && { writeQuorum: given.writeQuorum ?? Math.min(writeQuorum, replicas) }),
-    ...(controller && { controller: mergeController(controller, given.controller) }),
-    ...(leaderless && { leaderless: override(leaderless, given.leaderless) }),
-    ...(metadata && { metadata: override(metadata, given.metadata) }),
-    ...(rules && { rules: override(rules, given.rules) }),
+    ...override<ClusterFile>(cluster, overrides),
+    ...(writeQuorum && { writeQuorum: overrides.writeQuorum ?? Math.min(writeQuorum, replicas) }),
+    ...(controller && { controller: mergeController(controller, overrides.controller) }),
+    ...(leaderless && { leaderless: override(leaderless, overrides.leaderless) }),
+    ...(metadata && { metadata: override(metadata, overrides.metadata) }),
+    ...(rules && { rules: override(rules, overrides.rules) }),
   };
 }
 
@@ -65,26 +68,26 @@ export function listClientOptions({ workload }: Preset, { shards }: { readonly s
 
 /** The file's `workload`, completed by the options of the preset's clients. */
 export function mergeWorkload(preset: Preset, file: ScenarioFile): WorkloadFile {
-  const given: WorkloadFile = file.workload ?? workloadRates(file);
-  const usual = withoutOptions(
+  const workloadOptions: WorkloadFile = file.workload ?? workloadRates(file);
+  const presetOptions = withoutOptions(
     listClientOptions(preset, file),
-    given.askAgainAfter === undefined ? [] : ["hedgeAfter"],
+    workloadOptions.askAgainAfter === undefined ? [] : ["hedgeAfter"],
   );
   const turnedOff = Object.entries(NEUTRAL_WORKLOAD_OPTIONS).flatMap(([name, neutral]) =>
-    name in usual && readOption(given, name) === neutral ? name : [],
+    name in presetOptions && readOption(workloadOptions, name) === neutral ? name : [],
   );
-  return withoutOptions(override(usual, given), turnedOff);
+  return withoutOptions(override(presetOptions, workloadOptions), turnedOff);
 }
 
 /** The same scenario without `cluster.preset`. */
 export function expandPreset(file: ScenarioFile): ScenarioFile {
-  const { preset: name, ...given } = file.cluster ?? {};
+  const { preset: name, ...options } = file.cluster ?? {};
   if (name === undefined) return file;
   const preset = presetNamed(name);
-  if (changesProtocol(preset, given)) {
-    return { ...file, cluster: override<ClusterFile>({ replicas: preset.cluster.replicas }, given) };
+  if (changesProtocol(preset, options)) {
+    return { ...file, cluster: override<ClusterFile>({ replicas: preset.cluster.replicas }, options) };
   }
-  const cluster = mergeCluster(preset, given);
+  const cluster = mergeCluster(preset, options);
   const workload = mergeWorkload(preset, file);
   if (file.shards === undefined) return { ...file, cluster, workload };
   // A shard that loses its only replica has nothing to rebuild it from.

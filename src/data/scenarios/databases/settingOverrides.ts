@@ -29,58 +29,58 @@ export function splitKey(key: string): readonly string[] {
   return name === undefined ? key.split(".") : [...SETTINGS_PATH.split("."), name];
 }
 
-function overlaps(one: string, other: string): boolean {
-  return `${one}.`.startsWith(`${other}.`) || `${other}.`.startsWith(`${one}.`);
+function overlaps(path: string, otherPath: string): boolean {
+  return `${path}.`.startsWith(`${otherPath}.`) || `${otherPath}.`.startsWith(`${path}.`);
 }
 
 /** Rewrites what the flags set under another name, so that only flags can still conflict with each other. */
-export function yieldToFlags(written: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
-  const preset = presetName.safeParse(flags.get("cluster.preset") ?? written.cluster?.preset).data;
-  if (preset === undefined) return written;
-  const file = yieldNodeCount(written, presetNamed(preset), flags);
+export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
+  const preset = presetName.safeParse(flags.get("cluster.preset") ?? sourceFile.cluster?.preset).data;
+  if (preset === undefined) return sourceFile;
+  const file = yieldNodeCount(sourceFile, presetNamed(preset), flags);
   const { database, selectedBy = {} } = presetNamed(preset);
   const rowOf = (name: string): SettingRow | undefined => findRow(database.settings, name);
   const keys = [...flags.keys()];
   const names = [...keys.flatMap((key) => findSettingName(key) ?? []), ...Object.keys(flags.get(SETTINGS_PATH) ?? {})];
-  const flagged = names.flatMap((name) => rowOf(name) ?? []);
-  const own = Object.entries(file.cluster?.settings ?? {});
+  const flaggedRows = names.flatMap((name) => rowOf(name) ?? []);
+  const fileSettings = Object.entries(file.cluster?.settings ?? {});
   const isDisplaced = ({ options }: SettingRow): boolean =>
     options.some((path) => keys.some((key) => overlaps(key, path)));
-  const ownRows = own.flatMap(([name]) => rowOf(name) ?? []);
-  const displaced = ownRows.filter(isDisplaced);
-  const replaced = [
-    ...flagged.map(({ name }) => name),
+  const ownRows = fileSettings.flatMap(([name]) => rowOf(name) ?? []);
+  const displacedRows = ownRows.filter(isDisplaced);
+  const replacedNames = [
+    ...flaggedRows.map(({ name }) => name),
     ...(flags.has("cluster.preset") ? Object.keys(selectedBy) : []),
   ];
   // A setting that depends on a displaced one keeps its value, even if the scenario only implies that value.
   const { given } = expandSettings(file);
-  const implied = database.settings.groups
+  const impliedSettings = database.settings.groups
     .flatMap((group) => Object.entries(spellValues(group, given)))
-    .filter(([name]) => displaced.some((row) => row.name === rowOf(name)?.dependsOn))
+    .filter(([name]) => displacedRows.some((row) => row.name === rowOf(name)?.dependsOn))
     .filter(([name]) => ownRows.every((row) => row.name !== name));
-  const kept = [...implied, ...own].filter(([name]) => {
+  const keptSettings = [...impliedSettings, ...fileSettings].filter(([name]) => {
     const row = rowOf(name);
-    return row === undefined || !(isDisplaced(row) || replaced.includes(row.name));
+    return row === undefined || !(isDisplaced(row) || replacedNames.includes(row.name));
   });
   // A flag may change only a part of what a setting stands for, so the setting leaves its options behind.
   const replicas = integerWithin(1, MAX_REPLICAS).safeParse(flags.get("cluster.replicas")).data;
   // A level such as "majority" must be expanded at the new size.
-  const resized = expandSettings(replicas ? withOption(file, "cluster.replicas", replicas) : file);
-  const expanded = (resized.problem === undefined ? resized : expandSettings(file)).file;
+  const resizedSettings = expandSettings(replicas ? withOption(file, "cluster.replicas", replicas) : file);
+  const expandedFile = (resizedSettings.problem === undefined ? resizedSettings : expandSettings(file)).file;
   const plainCount = keys.find(
     (key) =>
       rowOf(findSettingName(key) ?? "")?.options.includes("cluster.regions") && typeof flags.get(key) === "number",
   );
-  if (plainCount !== undefined && expanded.cluster?.regions?.length)
+  if (plainCount !== undefined && expandedFile.cluster?.regions?.length)
     throw new AssignmentError(
       `${plainCount}: one number would remove the scenario's regions. Give one for each, as in {'east': 3, 'west': 3}.`,
     );
-  const withRates = expanded.workload ? withWorkloadSection(file) : file;
-  const rewritten = displaced
+  const withRates = expandedFile.workload ? withWorkloadSection(file) : file;
+  const rewritten = displacedRows
     .flatMap(({ options }) => options)
-    .reduce((made, path) => withOption(made, path, readOption(expanded, path)), withRates);
+    .reduce((updated, path) => withOption(updated, path, readOption(expandedFile, path)), withRates);
   return withoutOptions(
-    withOption(rewritten, SETTINGS_PATH, kept.length === 0 ? undefined : Object.fromEntries(kept)),
-    flagged.flatMap(({ options }) => options),
+    withOption(rewritten, SETTINGS_PATH, keptSettings.length === 0 ? undefined : Object.fromEntries(keptSettings)),
+    flaggedRows.flatMap(({ options }) => options),
   );
 }

@@ -44,7 +44,7 @@ export const NEUTRAL_METADATA_OPTIONS = collectNeutralOptions(metadataShape);
 
 export const metadata = mapCodec(
   objectCodec(metadataShape, "must be an object, such as {} for the default options"),
-  ({ enabled = true, ...given }): MetadataConfig | undefined =>
-    enabled ? { ...DEFAULT_METADATA, ...NEUTRAL_METADATA_OPTIONS.omitFrom(given) } : undefined,
+  ({ enabled = true, ...options }): MetadataConfig | undefined =>
+    enabled ? { ...DEFAULT_METADATA, ...NEUTRAL_METADATA_OPTIONS.omitFrom(options) } : undefined,
   (settings) => settings ?? { enabled: false },
 );

@@ -24,8 +24,8 @@ export interface ScheduledExercise extends Pick<SceneExercise, "actions" | "meas
   readonly steps: number;
 }
 
-export function scheduleExercise(inputs: RunInputs, turn: SceneExercise, from: Micros): ScheduledExercise {
-  const { actions, measures, span, outcomeAfter } = turn;
+export function scheduleExercise(inputs: RunInputs, exercise: SceneExercise, from: Micros): ScheduledExercise {
+  const { actions, measures, span, outcomeAfter } = exercise;
   const pressSteps = Math.ceil(span / STEP);
   return { inputs, from, actions, measures, pressSteps, steps: pressSteps + Math.ceil(outcomeAfter / STEP) };
 }
@@ -38,44 +38,51 @@ function timeOfStep({ from }: ScheduledExercise, step: number): Micros {
   return after(from, micros(step * STEP));
 }
 
-export function inputsWithPress(turn: ScheduledExercise, press: ExercisePress): RunInputs {
-  const { inputs, actions } = turn;
+export function inputsWithPress(exercise: ScheduledExercise, press: ExercisePress): RunInputs {
+  const { inputs, actions } = exercise;
   const action = press.action === null ? undefined : actions[press.action];
-  return action === undefined ? inputs : withButtonPressed(inputs, action.actions, timeOfStep(turn, press.step));
+  return action === undefined ? inputs : withButtonPressed(inputs, action.actions, timeOfStep(exercise, press.step));
 }
 
 /** Returns every action at `moments` evenly spaced times, followed by no press at all. */
 export function samplePresses({ actions, pressSteps }: ScheduledExercise, moments: number): readonly ExercisePress[] {
-  const steps = Array.from({ length: moments }, (_, at) => Math.floor(((at + 0.5) * pressSteps) / moments));
-  const pressed = actions.flatMap((_, action) => [...new Set(steps)].map((step) => ({ action, step })));
-  return [...pressed, { action: null, step: 0 }];
+  const steps = Array.from({ length: moments }, (_, index) => Math.floor(((index + 0.5) * pressSteps) / moments));
+  const presses = actions.flatMap((_, action) => [...new Set(steps)].map((step) => ({ action, step })));
+  return [...presses, { action: null, step: 0 }];
 }
 
 export function describePress({ actions }: ScheduledExercise, { action, step }: ExercisePress): string {
-  const say = action === null ? undefined : actions[action]?.say;
-  return say === undefined ? "No action" : `“${say}” after ${(step / EXERCISE_STEPS_PER_SECOND).toFixed(1)} s`;
+  const buttonLabel = action === null ? undefined : actions[action]?.say;
+  return buttonLabel === undefined
+    ? "No action"
+    : `“${buttonLabel}” after ${(step / EXERCISE_STEPS_PER_SECOND).toFixed(1)} s`;
 }
 
 /** The measures with their `values`, as sentences. */
 export function describeExerciseOutcome({ measures }: ScheduledExercise, values: readonly (number | string)[]): string {
-  return measures.map(({ label }, at) => `${capitalize(label)}: ${values[at]}.`).join(" ");
+  return measures.map(({ label }, index) => `${capitalize(label)}: ${values[index]}.`).join(" ");
 }
 
 /** Builds a two-scene run that shows a press and its outcome. It opens at time `at`. */
 export function buildPressReplay(
-  turn: ScheduledExercise,
+  exercise: ScheduledExercise,
   press: ExercisePress,
-  until: Micros,
+  endTime: Micros,
 ): NarratedRun & { readonly at: Micros } {
-  const [at, end] = [timeOfStep(turn, press.step), timeOfStep(turn, turn.steps)];
-  const both = { speed: Math.max(1, (toSeconds(end) - toSeconds(at)) / MAX_PLAYBACK_SECONDS), notes: "" };
+  const [at, end] = [timeOfStep(exercise, press.step), timeOfStep(exercise, exercise.steps)];
+  const playback = { speed: Math.max(1, (toSeconds(end) - toSeconds(at)) / MAX_PLAYBACK_SECONDS), notes: "" };
   const is = { low: 0, high: Number.POSITIVE_INFINITY };
-  const provided = turn.measures.map(({ of }) => ({ name: of, measure: { of, from: turn.from }, is }));
+  const provided = exercise.measures.map(({ of }) => ({ name: of, measure: { of, from: exercise.from }, is }));
   const names = provided.map(({ name }) => `{${name}}`);
   const scenes: readonly Scene[] = [
     // One microsecond after the press, so that the picture shows it.
-    { ...both, at: after(at, micros(1)), say: `What if: ${describePress(turn, press)}.` },
-    { ...both, at: end, say: `${describePress(turn, press)}. ${describeExerciseOutcome(turn, names)}`, provided },
+    { ...playback, at: after(at, micros(1)), say: `What if: ${describePress(exercise, press)}.` },
+    {
+      ...playback,
+      at: end,
+      say: `${describePress(exercise, press)}. ${describeExerciseOutcome(exercise, names)}`,
+      provided,
+    },
   ];
-  return { inputs: inputsWithPress(turn, press), scenes, until: later(until, end), at };
+  return { inputs: inputsWithPress(exercise, press), scenes, until: later(endTime, end), at };
 }

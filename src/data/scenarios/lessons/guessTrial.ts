@@ -27,21 +27,21 @@ export function buildGuessTrialRun(
 ): NarratedRun | undefined {
   if (ask === undefined || trial.after === undefined) return undefined;
   const end = trial.until ?? ask.until;
-  const way = typeof end === "number" ? toSeconds(end) - toSeconds(at) : 0;
-  const both = {
+  const spanSeconds = typeof end === "number" ? toSeconds(end) - toSeconds(at) : 0;
+  const playback = {
     // The load diagram teaches how long a recovery takes, so it keeps its speed.
-    speed: picture === "load" ? speed : Math.min(MAX_SCENE_SPEED, Math.max(speed, way / MAX_PLAYBACK_SECONDS)),
+    speed: picture === "load" ? speed : Math.min(MAX_SCENE_SPEED, Math.max(speed, spanSeconds / MAX_PLAYBACK_SECONDS)),
     figure,
     compare,
     item,
     dots,
     notes: "",
   };
-  const shown = ask.measure.of === "writeTime" ? "messages" : picture;
+  const shownDiagram = ask.measure.of === "writeTime" ? "messages" : picture;
   const scenes: readonly Scene[] = [
     // One microsecond after the change, so that the picture shows it.
-    { ...both, picture, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
-    { ...both, picture: shown, at: end, say: trial.after, provided: trial.provided },
+    { ...playback, picture, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
+    { ...playback, picture: shownDiagram, at: end, say: trial.after, provided: trial.provided },
   ];
   return {
     inputs: withButtonPressed(inputs, trial.actions, at),

@@ -35,32 +35,35 @@ export function trueChoices(choices: readonly Choice[], { value }: SceneAnswer):
 }
 
 /** The differences of two curves over the same time, each with its values at equal intervals. */
-function gapsOf(one: readonly number[], other: readonly number[]) {
-  const points = Math.max(one.length, other.length);
+function gapsOf(curve: readonly number[], otherCurve: readonly number[]) {
+  const points = Math.max(curve.length, otherCurve.length);
   return Array.from({ length: points }, (_, point) => {
     const share = points === 1 ? 0 : point / (points - 1);
-    return { share, by: curveAt(one, share) - curveAt(other, share) };
+    return { share, by: curveAt(curve, share) - curveAt(otherCurve, share) };
   });
 }
 
 /** Mean distance between two curves, in the unit of their values. */
-export function meanCurveDistance(one: readonly number[], other: readonly number[]): number {
-  const gaps = gapsOf(one, other);
+export function meanCurveDistance(curve: readonly number[], otherCurve: readonly number[]): number {
+  const gaps = gapsOf(curve, otherCurve);
   return gaps.reduce((sum, { by }) => sum + Math.abs(by), 0) / Math.max(1, gaps.length);
 }
 
-/** The position at which two curves differ most, from 0 to 1, and how much higher `one` is there. */
-export function widestGap(one: readonly number[], other: readonly number[]) {
-  const none = { share: 0, by: 0 };
-  return gapsOf(one, other).reduce((widest, gap) => (Math.abs(gap.by) > Math.abs(widest.by) ? gap : widest), none);
+/** The position at which two curves differ most, from 0 to 1, and how much higher `curve` is there. */
+export function widestGap(curve: readonly number[], otherCurve: readonly number[]) {
+  const noGap = { share: 0, by: 0 };
+  return gapsOf(curve, otherCurve).reduce(
+    (widest, gap) => (Math.abs(gap.by) > Math.abs(widest.by) ? gap : widest),
+    noGap,
+  );
 }
 
 /** The value of a curve at a position between 0 (beginning) and 1 (end). */
-export function curveAt(values: readonly number[], share: number): number {
-  const place = share * (values.length - 1);
-  const before = values[Math.floor(place)] ?? 0;
-  const next = values[Math.ceil(place)] ?? before;
-  return before + (next - before) * (place - Math.floor(place));
+export function curveAt(values: readonly number[], fraction: number): number {
+  const position = fraction * (values.length - 1);
+  const lowerValue = values[Math.floor(position)] ?? 0;
+  const upperValue = values[Math.ceil(position)] ?? lowerValue;
+  return lowerValue + (upperValue - lowerValue) * (position - Math.floor(position));
 }
 
 /** True when the guess is the run's answer, or close enough to it. */
@@ -84,28 +87,31 @@ export function formatGuess(question: SceneQuestion, guess: Guess): string {
 }
 
 /** True when two runs give the same answer to a question, give or take the error that a correct guess may have. */
-export function isSameAnswer(question: SceneQuestion, one: SceneAnswer, other: SceneAnswer): boolean {
-  if (question.kind === "number") return Math.abs(one.value - other.value) <= question.near;
-  if (question.kind === "draw") return meanCurveDistance(one.curve, other.curve) <= question.near;
-  return formatSceneAnswer(question, one) === formatSceneAnswer(question, other);
+export function isSameAnswer(question: SceneQuestion, answer: SceneAnswer, otherAnswer: SceneAnswer): boolean {
+  if (question.kind === "number") return Math.abs(answer.value - otherAnswer.value) <= question.near;
+  if (question.kind === "draw") return meanCurveDistance(answer.curve, otherAnswer.curve) <= question.near;
+  return formatSceneAnswer(question, answer) === formatSceneAnswer(question, otherAnswer);
 }
 
 /** The run's answer to a question in words: the choice that is true, or else the value. */
 export function formatSceneAnswer(question: SceneQuestion, answer: SceneAnswer): string {
-  const [chosen] = question.kind === "choose" ? trueChoices(question.choices, answer) : [];
-  return chosen?.say ?? formatMeasureValue(question.measure, answer.value);
+  const [correctChoice] = question.kind === "choose" ? trueChoices(question.choices, answer) : [];
+  return correctChoice?.say ?? formatMeasureValue(question.measure, answer.value);
 }
 
 /** The conditions of a sentence, each with its number in one run. */
 function evaluateConditions(conditions: readonly SentenceCondition[] = [], values: readonly number[] = []) {
-  return conditions.map(({ name, measure, is }, at) => {
-    const value = values[at] ?? Number.NaN;
+  return conditions.map(({ name, measure, is }, index) => {
+    const value = values[index] ?? Number.NaN;
     return { name, words: formatMeasureValue(measure, value), holds: isInRange(value, is) };
   });
 }
 
 function fillPlaceholders(text: string, numbers: readonly { readonly name: string; readonly words: string }[]): string {
-  return text.replaceAll(/\{([^{}]*)\}/g, (braces, name) => numbers.find((one) => one.name === name)?.words ?? braces);
+  return text.replaceAll(
+    /\{([^{}]*)\}/g,
+    (braces, name) => numbers.find((entry) => entry.name === name)?.words ?? braces,
+  );
 }
 
 /** One sentence for the author about each condition that is false. */
@@ -116,18 +122,18 @@ function unmet(conditions: ReturnType<typeof evaluateConditions>): readonly stri
 }
 
 /** The sentence of a scene, with the numbers of the run. */
-export function formatSceneText({ say, provided }: Scene, planned: PlannedScene | undefined): string {
-  return fillPlaceholders(say, evaluateConditions(provided, planned?.provided));
+export function formatSceneText({ say, provided }: Scene, plannedScene: PlannedScene | undefined): string {
+  return fillPlaceholders(say, evaluateConditions(provided, plannedScene?.provided));
 }
 
 /** The reasons why the sentence of a scene is false in one run, in words for the author; empty if it is true. */
-export function findSceneTextProblems({ provided }: Scene, planned: PlannedScene | undefined): readonly string[] {
-  return unmet(evaluateConditions(provided, planned?.provided));
+export function findSceneTextProblems({ provided }: Scene, plannedScene: PlannedScene | undefined): readonly string[] {
+  return unmet(evaluateConditions(provided, plannedScene?.provided));
 }
 
 function withNumbers(text: string, question: SceneQuestion, answer: SceneAnswer): string {
-  const own = { name: "answer", words: formatSceneAnswer(question, answer) };
-  return fillPlaceholders(text, [own, ...evaluateConditions(question.provided, answer.provided)]);
+  const answerPlaceholder = { name: "answer", words: formatSceneAnswer(question, answer) };
+  return fillPlaceholders(text, [answerPlaceholder, ...evaluateConditions(question.provided, answer.provided)]);
 }
 
 /** The sentence that follows the answer, with the numbers of the run. */
@@ -157,8 +163,10 @@ export function explainWrongGuess(
 export function explainTemptingAnswer(question: SceneQuestion): string {
   const { tempting, because } = question;
   if (because === "") return "";
-  const said = formatGuess(question, tempting);
-  return said === "" ? `Why students get this wrong: ${because}` : `Why students choose “${said}”: ${because}`;
+  const guessText = formatGuess(question, tempting);
+  return guessText === ""
+    ? `Why students get this wrong: ${because}`
+    : `Why students choose “${guessText}”: ${because}`;
 }
 
 /** True if the explanation's conditions hold. They may not if the user has changed the run. */

@@ -13,21 +13,23 @@ import type { ScenarioFile } from "../schema.ts";
 import { formatScenarioProblem, type JsonPath, type ScenarioProblem } from "../validation/scenarioProblem.ts";
 import { listCombinations, substituteWhatIfValues } from "./whatIfCombinations.ts";
 
-function compileActions(actions: FileActions, config: RunConfig, until: Micros): CommandsResult {
-  const own = parseActions(actions);
-  const meant = config.shards === undefined ? defaultToProcessCrashes(own) : own;
-  return actionsToCommands(meant, config, { until, inclusive: true, leavesOut: false });
+function compileActions(actions: FileActions, config: RunConfig, endTime: Micros): CommandsResult {
+  const parsedActions = parseActions(actions);
+  const resolvedActions = config.shards === undefined ? defaultToProcessCrashes(parsedActions) : parsedActions;
+  return actionsToCommands(resolvedActions, config, { until: endTime, inclusive: true, leavesOut: false });
 }
 
 /** Lists the actions of every button and every what-if combination, each with its path in the file. */
 function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [JsonPath, FileActions])[] {
   const trials = scenes.flatMap(({ ask }, scene) =>
     (ask?.wrong ?? []).map(
-      (reason, at) => [["scenes", scene, "ask", "wrong", at, "try", "do"], reason.try?.do ?? []] as const,
+      (reason, index) => [["scenes", scene, "ask", "wrong", index, "try", "do"], reason.try?.do ?? []] as const,
     ),
   );
   const exerciseActions = scenes.flatMap(({ turn }, scene) =>
-    (turn?.actions ?? []).map((action, at) => [["scenes", scene, "turn", "actions", at, "do"], action.do] as const),
+    (turn?.actions ?? []).map(
+      (action, index) => [["scenes", scene, "turn", "actions", index, "do"], action.do] as const,
+    ),
   );
   const whatIfActions = scenes.flatMap(({ ask: { drag } = {} }, scene) =>
     (drag === undefined
@@ -40,19 +42,23 @@ function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [J
 
 /** The problem of the first button action that is never possible in a run with this configuration. */
 export function validateLessonButtons(file: ScenarioFile, config: RunConfig): ScenarioProblem | undefined {
-  for (const [place, actions] of buttonsIn(file)) {
-    const made = actions.length === 0 ? undefined : compileActions(actions, config, scenarioEndTime(file));
+  for (const [path, actions] of buttonsIn(file)) {
+    const compiled = actions.length === 0 ? undefined : compileActions(actions, config, scenarioEndTime(file));
     // The path of the problem begins with `actions`, which is replaced by the path of the button.
-    if (made?.ok === false) return { ...made.problem, path: [...place, ...made.problem.path.slice(1)] };
+    if (compiled?.ok === false) return { ...compiled.problem, path: [...path, ...compiled.problem.path.slice(1)] };
   }
   return undefined;
 }
 
-/** Compiles timed actions up to `until`. Throws a user-facing error if one does not fit the cluster. */
-export function compileWhatIfActions(actions: FileActions, config: RunConfig, until: Micros): readonly TimedCommand[] {
-  const made = compileActions(actions, config, until);
-  if (!made.ok) throw new Error(formatScenarioProblem(made.problem));
-  return made.commands;
+/** Compiles timed actions up to `endTime`. Throws a user-facing error if one does not fit the cluster. */
+export function compileWhatIfActions(
+  actions: FileActions,
+  config: RunConfig,
+  endTime: Micros,
+): readonly TimedCommand[] {
+  const compiled = compileActions(actions, config, endTime);
+  if (!compiled.ok) throw new Error(formatScenarioProblem(compiled.problem));
+  return compiled.commands;
 }
 
 /** Compiles commands that run immediately. Throws a user-facing error if one does not fit the cluster. */
@@ -66,19 +72,19 @@ export function compileButtonActions(actions: FileActions, config: RunConfig): r
 
 /** Added commands run after existing commands that have the same time. */
 export function addScriptedCommands(inputs: RunInputs, added: readonly TimedCommand[]): RunInputs {
-  const given = added.map((timed) => ({ ...timed, script: true as const }));
-  return { ...inputs, commands: [...inputs.commands, ...given].toSorted((one, other) => one.at - other.at) };
+  const addedCommands = added.map((timedCommand) => ({ ...timedCommand, script: true as const }));
+  return { ...inputs, commands: [...inputs.commands, ...addedCommands].toSorted((a, b) => a.at - b.at) };
 }
 
 /** Adds a button press at time `at` to the run's script. */
 export function withButtonPressed(inputs: RunInputs, actions: FileActions, at: Micros): RunInputs {
-  const pressed = compileButtonPress(actions, inputs, at).map((command) => ({ at, command }));
-  return addScriptedCommands(inputs, pressed);
+  const buttonCommands = compileButtonPress(actions, inputs, at).map((command) => ({ at, command }));
+  return addScriptedCommands(inputs, buttonCommands);
 }
 
 /** Compiles a button's actions against the settings in effect at time `at`. */
 export function compileButtonPress(actions: FileActions, inputs: RunInputs, at: Micros): readonly UserCommand[] {
-  const past = inputs.commands.filter((timed) => timed.at <= at);
-  const config = past.reduce((before, { command }) => configAfterCommand(before, command), inputs.config);
+  const pastCommands = inputs.commands.filter((timedCommand) => timedCommand.at <= at);
+  const config = pastCommands.reduce((previous, { command }) => configAfterCommand(previous, command), inputs.config);
   return compileButtonActions(actions, config);
 }

@@ -54,8 +54,8 @@ export function encodeLesson(
 
 /** The app opens a lesson shortly before its first scene. */
 export function lessonStartTime({ scenes }: Pick<LessonDefinition, "scenes">): Micros {
-  const first = scenes[0]?.at;
-  return typeof first === "number" && first > LEAD_IN ? between(LEAD_IN, first) : ZERO;
+  const firstTime = scenes[0]?.at;
+  return typeof firstTime === "number" && firstTime > LEAD_IN ? between(LEAD_IN, firstTime) : ZERO;
 }
 
 /** The scenario file of a lesson. No command is marked as script: opening the file makes all commands the script. */

@@ -31,7 +31,7 @@ const NAMES = /\{([^{}]*)\}/g;
 const SUMMED_OVER_SHARDS: readonly MeasureFile["of"][] = ["saved", "lost", "kept"];
 
 function shardedMeasureProblem(hasShards: boolean, path: JsonPath, { of }: MeasureFile): Problem {
-  const isOfStore = SHARDED_MEASURES.some((one) => one === of);
+  const isOfStore = SHARDED_MEASURES.some((measure) => measure === of);
   if (hasShards === isOfStore || (hasShards && SUMMED_OVER_SHARDS.includes(of))) return undefined;
   const message = hasShards
     ? `${VALUE_PLACEHOLDER} is not available in a sharded cluster`
@@ -43,24 +43,29 @@ function measureProblem(member: MemberProblem, path: JsonPath, measure: MeasureF
   if ("replica" in measure) return member([...path, "replica"], measure.replica);
   if ("client" in measure) return member([...path, "client"], measure.client);
   if (!("clients" in measure)) return undefined;
-  return findFirstProblem(measure.clients ?? [], (name, at) => member([...path, "clients", at], name));
+  return findFirstProblem(measure.clients ?? [], (name, index) => member([...path, "clients", index], name));
 }
 
-function answerProblem(member: MemberProblem, path: JsonPath, ask: AskFile): Problem {
-  const tempting = [...path, "tempting"];
-  const of = [...path, "measure", "of"];
-  if (ask.kind === "choose" && ask.tempting > ask.choices.length) {
-    return problemAt(tempting, `must be from 1 to ${ask.choices.length} (the number of a choice)`, ask.tempting);
+function answerProblem(member: MemberProblem, path: JsonPath, question: AskFile): Problem {
+  const temptingPath = [...path, "tempting"];
+  const measurePath = [...path, "measure", "of"];
+  if (question.kind === "choose" && question.tempting > question.choices.length) {
+    return problemAt(
+      temptingPath,
+      `must be from 1 to ${question.choices.length} (the number of a choice)`,
+      question.tempting,
+    );
   }
-  if (ask.kind === "pick") {
-    if (ask.measure.of !== "leader") return problemAt(of, 'must be "leader" in a "pick" question', ask.measure.of);
-    return ask.tempting === "nobody" ? undefined : member(tempting, ask.tempting);
+  if (question.kind === "pick") {
+    if (question.measure.of !== "leader")
+      return problemAt(measurePath, 'must be "leader" in a "pick" question', question.measure.of);
+    return question.tempting === "nobody" ? undefined : member(temptingPath, question.tempting);
   }
-  if (ask.kind !== "draw") return undefined;
-  if (ask.measure.of !== "lag" && ask.measure.of !== "queue") {
-    return problemAt(of, 'must be "lag" or "queue" in a "draw" question', ask.measure.of);
+  if (question.kind !== "draw") return undefined;
+  if (question.measure.of !== "lag" && question.measure.of !== "queue") {
+    return problemAt(measurePath, 'must be "lag" or "queue" in a "draw" question', question.measure.of);
   }
-  if (ask.measure.from === undefined && ask.measure.to === undefined) return undefined;
+  if (question.measure.from === undefined && question.measure.to === undefined) return undefined;
   return problemAt(
     [...path, "measure"],
     'cannot have "from" or "to" in a "draw" question. The curve always runs from the question to the answer.',
@@ -71,66 +76,69 @@ function answerProblem(member: MemberProblem, path: JsonPath, ask: AskFile): Pro
 const SCRIPT_ONLY_OPTIONS = ["at", "every", "times", "for", "script", "leftOut", "label", "was"] as const;
 
 function buttonProblemAt(actionProblem: ActionProblem, path: JsonPath, actions: readonly ActionFile[] = []): Problem {
-  return findFirstProblem(actions, (action, at) => {
+  return findFirstProblem(actions, (action, index) => {
     const key = SCRIPT_ONLY_OPTIONS.find((name) => Object.hasOwn(action, name));
     if (key !== undefined) {
       return problemAt(
-        [...path, at, key],
+        [...path, index, key],
         "is not allowed here, because a button acts immediately. Remove it.",
         valueAt(action, [key]),
       );
     }
     if ("replica" in action && action.replica !== undefined && !/^r\d/.test(action.replica)) {
-      return problemAt([...path, at, "replica"], "must name a replica, such as r1", action.replica);
+      return problemAt([...path, index, "replica"], "must name a replica, such as r1", action.replica);
     }
     if ("machine" in action && action.machine !== undefined && !/^m\d/.test(action.machine)) {
-      return problemAt([...path, at, "machine"], "must name a machine, such as m1", action.machine);
+      return problemAt([...path, index, "machine"], "must name a machine, such as m1", action.machine);
     }
-    return actionProblem([...path, at], action);
+    return actionProblem([...path, index], action);
   });
 }
 
-function guessProblem(member: MemberProblem, path: JsonPath, ask: AskFile, { guess }: ReasonFile): Problem {
+function guessProblem(member: MemberProblem, path: JsonPath, question: AskFile, { guess }: ReasonFile): Problem {
   if (guess === undefined) return undefined;
   const isNamed = typeof guess === "string";
-  if (ask.kind === "pick" && isNamed) return guess === "nobody" ? undefined : member(path, guess);
-  if (ask.kind === "choose" && typeof guess === "number" && ask.choices[guess - 1] !== undefined) return undefined;
-  if (ask.kind === "number" && !isNamed) return undefined;
+  if (question.kind === "pick" && isNamed) return guess === "nobody" ? undefined : member(path, guess);
+  if (question.kind === "choose" && typeof guess === "number" && question.choices[guess - 1] !== undefined)
+    return undefined;
+  if (question.kind === "number" && !isNamed) return undefined;
   const forms = {
     choose: "must be the number of a choice, counting from 1",
     pick: 'must be a replica or "nobody"',
     number: "must be a number or a range [min, max]",
     draw: "is not allowed here, because the explanation applies to every curve. Remove it.",
   };
-  return problemAt(path, forms[ask.kind], guess);
+  return problemAt(path, forms[question.kind], guess);
 }
 
 function unknownName(path: JsonPath, text: string, names: readonly string[]): Problem {
   const unknown = [...text.matchAll(NAMES)].map(([, name = ""]) => name).find((name) => !names.includes(name));
   if (unknown === undefined) return undefined;
-  const known = names.includes("answer") ? 'neither "answer" nor' : "not";
+  const negation = names.includes("answer") ? 'neither "answer" nor' : "not";
   return problemAt(
     path,
-    `{${unknown}} is ${known} defined in "provided". Define it, or remove it from ${VALUE_PLACEHOLDER}.`,
+    `{${unknown}} is ${negation} defined in "provided". Define it, or remove it from ${VALUE_PLACEHOLDER}.`,
     text,
   );
 }
 
 /** Every measure of a scene, with its path. */
 function measuresIn(path: JsonPath, { provided, ask }: SceneFile): readonly (readonly [JsonPath, MeasureFile])[] {
-  const among = (place: JsonPath, conditions: SceneFile["provided"] = {}) =>
+  const measuresOf = (conditionsPath: JsonPath, conditions: SceneFile["provided"] = {}) =>
     Object.entries(conditions).map(
-      ([name, { measure }]) => [[...place, "provided", name, "measure"], measure] as const,
+      ([name, { measure }]) => [[...conditionsPath, "provided", name, "measure"], measure] as const,
     );
-  if (ask === undefined) return among(path, provided);
+  if (ask === undefined) return measuresOf(path, provided);
   return [
-    ...among(path, provided),
+    ...measuresOf(path, provided),
     [[...path, "ask", "measure"], ask.measure],
-    ...among([...path, "ask"], ask.provided),
+    ...measuresOf([...path, "ask"], ask.provided),
     ...(ask.drag?.results ?? []).map(
-      ({ measure }, at) => [[...path, "ask", "drag", "results", at, "measure"], measure] as const,
+      ({ measure }, index) => [[...path, "ask", "drag", "results", index, "measure"], measure] as const,
     ),
-    ...(ask.wrong ?? []).flatMap((reason, at) => among([...path, "ask", "wrong", at, "try"], reason.try?.provided)),
+    ...(ask.wrong ?? []).flatMap((reason, index) =>
+      measuresOf([...path, "ask", "wrong", index, "try"], reason.try?.provided),
+    ),
   ];
 }
 
@@ -146,49 +154,51 @@ function trialProblem(action: ActionProblem, path: JsonPath, trial: ReasonFile["
   );
 }
 
-function askProblem(member: MemberProblem, action: ActionProblem, path: JsonPath, ask: AskFile): Problem {
-  if (Object.hasOwn(ask.provided ?? {}, "answer")) {
+function askProblem(member: MemberProblem, action: ActionProblem, path: JsonPath, question: AskFile): Problem {
+  if (Object.hasOwn(question.provided ?? {}, "answer")) {
     return problemAt(
       [...path, "provided", "answer"],
       "needs another name, because {answer} is reserved for the answer to the question",
     );
   }
-  const names = ["answer", ...Object.keys(ask.provided ?? {})];
-  let found =
-    unknownName([...path, "after"], ask.after, names) ??
-    member([...path, "look"], ask.look) ??
-    answerProblem(member, path, ask) ??
-    findFirstProblem(ask.drag?.numbers ?? [], ({ look }, at) =>
-      member([...path, "drag", "numbers", at, "look"], look),
+  const names = ["answer", ...Object.keys(question.provided ?? {})];
+  let problem =
+    unknownName([...path, "after"], question.after, names) ??
+    member([...path, "look"], question.look) ??
+    answerProblem(member, path, question) ??
+    findFirstProblem(question.drag?.numbers ?? [], ({ look }, index) =>
+      member([...path, "drag", "numbers", index, "look"], look),
     ) ??
-    (ask.drag && validateWhatIf(action, [...path, "drag"], ask.drag));
-  for (const [at, reason] of (ask.wrong ?? []).entries()) {
-    const place = [...path, "wrong", at];
-    found ??=
-      guessProblem(member, [...place, "guess"], ask, reason) ??
-      unknownName([...place, "fact"], reason.fact, names) ??
-      unknownName([...place, "cost"], reason.cost ?? "", names) ??
-      member([...place, "look"], reason.look) ??
-      trialProblem(action, [...place, "try"], reason.try);
+    (question.drag && validateWhatIf(action, [...path, "drag"], question.drag));
+  for (const [index, reason] of (question.wrong ?? []).entries()) {
+    const reasonPath = [...path, "wrong", index];
+    problem ??=
+      guessProblem(member, [...reasonPath, "guess"], question, reason) ??
+      unknownName([...reasonPath, "fact"], reason.fact, names) ??
+      unknownName([...reasonPath, "cost"], reason.cost ?? "", names) ??
+      member([...reasonPath, "look"], reason.look) ??
+      trialProblem(action, [...reasonPath, "try"], reason.try);
   }
-  return found;
+  return problem;
 }
 
-function exerciseProblem(action: ActionProblem, path: JsonPath, turn: NonNullable<SceneFile["turn"]>): Problem {
-  const { actions, measures } = turn;
+function exerciseProblem(action: ActionProblem, path: JsonPath, exercise: NonNullable<SceneFile["turn"]>): Problem {
+  const { actions, measures } = exercise;
   if (actions.length > MAX_EXERCISE_ACTIONS) {
     return problemAt([...path, "actions"], `must have at most ${MAX_EXERCISE_ACTIONS} entries`);
   }
   if (measures.length > 2 || measures[0]?.of === measures[1]?.of) {
     return problemAt([...path, "measures"], "must be two different measures");
   }
-  const wrong = (["span", "outcomeAfter"] as const).find(
-    (key) => parseDuration(turn[key]) < seconds(1) || parseDuration(turn[key]) > seconds(MAX_EXERCISE_SECONDS),
+  const invalidKey = (["span", "outcomeAfter"] as const).find(
+    (key) => parseDuration(exercise[key]) < seconds(1) || parseDuration(exercise[key]) > seconds(MAX_EXERCISE_SECONDS),
   );
-  if (wrong !== undefined) {
-    return problemAt([...path, wrong], `must be from 1s to ${MAX_EXERCISE_SECONDS}s`, turn[wrong]);
+  if (invalidKey !== undefined) {
+    return problemAt([...path, invalidKey], `must be from 1s to ${MAX_EXERCISE_SECONDS}s`, exercise[invalidKey]);
   }
-  return findFirstProblem(actions, (one, at) => buttonProblemAt(action, [...path, "actions", at, "do"], one.do));
+  return findFirstProblem(actions, (button, index) =>
+    buttonProblemAt(action, [...path, "actions", index, "do"], button.do),
+  );
 }
 
 function virtualNodesProblem(path: JsonPath, { picture, virtualNodes }: SceneFile): Problem {
@@ -216,7 +226,7 @@ function comparisonProblem(
   if (!actions.some((action) => action.do === "search" && action.text !== undefined)) {
     return problemAt(path, 'needs a search to show. Add an action "search" with a "text".');
   }
-  return findFirstProblem(compare, (name, at) => member([...path, at], name));
+  return findFirstProblem(compare, (name, index) => member([...path, index], name));
 }
 
 /** What-if values cannot update an unsharded cluster's map, unless the map compares two replicas. */
@@ -235,9 +245,9 @@ export function validateLessonScenes(
   if (scenes.length > 0 && lesson === undefined) {
     return problemAt(["lesson"], "is missing. A scenario with scenes must describe its lesson.");
   }
-  const ofScene = findFirstProblem(scenes, (scene, at) => {
+  const ofScene = findFirstProblem(scenes, (scene, index) => {
     const { say, provided, look, figure, turn, ask } = scene;
-    const path = ["scenes", at];
+    const path = ["scenes", index];
     const measures = measuresIn(path, scene);
     return (
       member([...path, "look"], look) ??
@@ -248,12 +258,14 @@ export function validateLessonScenes(
       member([...path, "figure", "replica"], figure?.replica) ??
       // Braces are plain text in a sentence without conditions.
       (provided && unknownName([...path, "say"], say, Object.keys(provided))) ??
-      findFirstProblem(measures, ([where, measure]) => measureProblem(member, where, measure)) ??
+      findFirstProblem(measures, ([measurePath, measure]) => measureProblem(member, measurePath, measure)) ??
       (scene.picture === "ring" ? validateRingPicture([...path, "picture"], shards) : undefined) ??
       (turn && exerciseProblem(action, [...path, "turn"], turn)) ??
       whatIfPictureProblem([...path, "ask", "drag"], scene, shards !== undefined) ??
       (ask && askProblem(member, action, [...path, "ask"], ask)) ??
-      findFirstProblem(measures, ([where, measure]) => shardedMeasureProblem(shards !== undefined, where, measure))
+      findFirstProblem(measures, ([measurePath, measure]) =>
+        shardedMeasureProblem(shards !== undefined, measurePath, measure),
+      )
     );
   });
   return ofScene ?? buttonProblemAt(action, ["lesson", "firstStep"], lesson?.firstStep);

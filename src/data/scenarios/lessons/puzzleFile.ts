@@ -41,7 +41,7 @@ type PuzzleOptions = z.infer<z.ZodMiniObject<typeof puzzleShape>> & {
 
 export function validatePuzzle(
   { goal, moves, puzzle, scenes }: PuzzleOptions & { readonly scenes?: unknown },
-  named: TopologySize,
+  topologySize: TopologySize,
 ): ScenarioProblem | undefined {
   if (goal === undefined) {
     return (moves ?? puzzle) === undefined ? undefined : problemAt(["goal"], "is missing. Every puzzle needs a goal.");
@@ -49,7 +49,7 @@ export function validatePuzzle(
   if (moves === undefined) return problemAt(["moves"], "is missing. Say how many moves the player may make.");
   if (scenes !== undefined)
     return problemAt(["goal"], "cannot be combined with scenes. A file is either a puzzle or a lesson.");
-  const problem = validateRequirements(goal, { ...named, expect: [] }, "goal");
+  const problem = validateRequirements(goal, { ...topologySize, expect: [] }, "goal");
   if (problem !== undefined) return problem;
   const subjects = decodeRequirements(goal).map(subjectOf);
   if (subjects.length === 0) return problemAt(["goal"], "must contain at least one guarantee or limit");
@@ -82,8 +82,8 @@ export function puzzleToFile({ task, situation, goal, moves, labels, hints, why 
 
 /** Marks the solution as the player's moves, and all other commands as scripted. */
 export function withSolution(inputs: RunInputs, { from }: PuzzleRules): RunInputs {
-  const commands = markAllScripted(inputs).commands.map(({ script: _, ...timed }) =>
-    timed.at === from ? timed : { ...timed, script: true as const },
+  const commands = markAllScripted(inputs).commands.map(({ script: _, ...timedCommand }) =>
+    timedCommand.at === from ? timedCommand : { ...timedCommand, script: true as const },
   );
   return { ...inputs, commands: withAdjustedScript({ ...inputs, commands }) };
 }
@@ -95,7 +95,7 @@ export function withoutSolution(inputs: RunInputs, rules: PuzzleRules): RunInput
 
 /** Removes some moves, restoring any scripted settings that they overrode. */
 export function withoutMoves(inputs: RunInputs, moves: readonly PuzzleMove[]): RunInputs {
-  const gone = new Set(moves.flat());
-  const commands = inputs.commands.filter((timed) => !gone.has(timed));
+  const moveCommands = new Set(moves.flat());
+  const commands = inputs.commands.filter((timedCommand) => !moveCommands.has(timedCommand));
   return { ...inputs, commands: withAdjustedScript({ ...inputs, commands }) };
 }

@@ -206,11 +206,11 @@ function memberOf(measure: Measure): Address | undefined {
 }
 
 /** True when two measures are of one quantity, for the same replica or client; their time spans may differ. */
-export function isSameMeasure(one: Measure, other: Measure): boolean {
-  if (one.of === "differingAnswers" && other.of === one.of) {
-    return one.clients.every((client) => other.clients.includes(client));
+export function isSameMeasure(measure: Measure, otherMeasure: Measure): boolean {
+  if (measure.of === "differingAnswers" && otherMeasure.of === measure.of) {
+    return measure.clients.every((client) => otherMeasure.clients.includes(client));
   }
-  return one.of === other.of && memberOf(one) === memberOf(other);
+  return measure.of === otherMeasure.of && memberOf(measure) === memberOf(otherMeasure);
 }
 
 export interface AnsweredQuestion {
@@ -223,10 +223,12 @@ export function filterMeaningfulQuestions(
   askables: readonly QuestionTemplate[],
   answers: readonly (SceneAnswer | undefined)[],
 ): readonly AnsweredQuestion[] {
-  const all = askables.flatMap((askable, at) => (answers[at] === undefined ? [] : [{ askable, answer: answers[at] }]));
-  const measured = (wanted: Measure) =>
-    all.find(({ askable }) => isSameMeasure(askable.measure, wanted))?.answer.value ?? Number.NaN;
-  return all.filter(({ askable: { measure }, answer: { value } }) => {
+  const answeredQuestions = askables.flatMap((askable, index) =>
+    answers[index] === undefined ? [] : [{ askable, answer: answers[index] }],
+  );
+  const measured = (wantedMeasure: Measure) =>
+    answeredQuestions.find(({ askable }) => isSameMeasure(askable.measure, wantedMeasure))?.answer.value ?? Number.NaN;
+  return answeredQuestions.filter(({ askable: { measure }, answer: { value } }) => {
     switch (measure.of) {
       case "leader":
       case "saved":
@@ -252,15 +254,15 @@ export function filterMeaningfulQuestions(
   });
 }
 
-const EVERYTHING: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+const UNBOUNDED_RANGE: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
 
-function choice(say: string, low: number, high: number): Choice {
-  return { say, is: { low, high } };
+function choice(label: string, low: number, high: number): Choice {
+  return { say: label, is: { low, high } };
 }
 
 /** Choices that cover every number exactly once: times are whole microseconds, which never fall into the gaps. */
 function defaultChoices(unit: string): readonly Choice[] {
-  const { low, high } = EVERYTHING;
+  const { low, high } = UNBOUNDED_RANGE;
   switch (unit) {
     case "s":
       return [
@@ -285,8 +287,8 @@ function defaultChoices(unit: string): readonly Choice[] {
 /** The smallest of 1, 2, 5, 10, 20, 50... that is at least `value`. */
 function roundAbove(value: number): number {
   for (let power = 1; power < 1e12; power *= 10) {
-    const found = [1, 2, 5].find((step) => step * power >= value);
-    if (found !== undefined) return found * power;
+    const niceStep = [1, 2, 5].find((step) => step * power >= value);
+    if (niceStep !== undefined) return niceStep * power;
   }
   return value;
 }
@@ -305,17 +307,17 @@ export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, valu
   if (kind === "pick") return { kind, tempting: value === 1 ? 2 : 1 };
   if (kind === "choose") {
     const choices = defaultChoices(unit);
-    const wrong = choices.findIndex(({ is }) => !isInRange(value, is));
-    return { kind, choices, tempting: Math.max(0, wrong) };
+    const wrongChoiceIndex = choices.findIndex(({ is }) => !isInRange(value, is));
+    return { kind, choices, tempting: Math.max(0, wrongChoiceIndex) };
   }
-  const reached = Number.isNaN(value) ? 0 : value;
-  const high = Math.max(unit === "s" ? 1 : 10, roundAbove(reached * 1.5));
-  const near = high / 20;
+  const finiteValue = Number.isNaN(value) ? 0 : value;
+  const high = Math.max(unit === "s" ? 1 : 10, roundAbove(finiteValue * 1.5));
+  const tolerance = high / 20;
   if (kind === "draw") {
-    const level = reached > near ? reached : high;
-    return { kind, highest: high, near, tempting: LEVELS_OFF.map((part) => part * level) };
+    const level = finiteValue > tolerance ? finiteValue : high;
+    return { kind, highest: high, near: tolerance, tempting: LEVELS_OFF.map((part) => part * level) };
   }
-  return { kind, scale: { low: 0, high }, unit, near, tempting: reached > near ? 0 : high };
+  return { kind, scale: { low: 0, high }, unit, near: tolerance, tempting: finiteValue > tolerance ? 0 : high };
 }
 
 /** A first version of a lesson's question, which the author can change. The answer is shown at `until`. */
@@ -337,16 +339,16 @@ export function suggestedQuestion({ askable, answer }: AnsweredQuestion, until: 
 
 /** A scene that is only used to measure something between `at` and `until`, and never shown. */
 export function measuringScene(at: Micros, until: SceneTime, measure: Measure): Scene {
-  const words = { words: "", hint: "", because: "", after: "", provided: [], again: undefined };
-  const ask: SceneQuestion = {
+  const emptyTexts = { words: "", hint: "", because: "", after: "", provided: [], again: undefined };
+  const question: SceneQuestion = {
     kind: "number",
-    scale: EVERYTHING,
+    scale: UNBOUNDED_RANGE,
     unit: "",
     near: 0,
     tempting: 0,
-    ...words,
+    ...emptyTexts,
     measure,
     until,
   };
-  return { at, say: "", look: undefined, speed: 1, figure: undefined, notes: "", ask };
+  return { at, say: "", look: undefined, speed: 1, figure: undefined, notes: "", ask: question };
 }

@@ -7,9 +7,10 @@ import { findFirstProblem, type JsonPath, type ScenarioProblem } from "../valida
 import { findFeatureProblem, type ScenarioShape } from "../validation/unsupportedFeatures.ts";
 import type { MeasureFile, SceneFile } from "./sceneSchema.ts";
 
-function featureOfMeasure(of: MeasureFile["of"]): Feature | undefined {
-  if (of === "inSync" || of === "uncleanElections" || of === "oneInSync") return "controller";
-  return LOG_MEASURES.some((name) => name === of) ? "logs" : undefined;
+function featureOfMeasure(measureName: MeasureFile["of"]): Feature | undefined {
+  if (measureName === "inSync" || measureName === "uncleanElections" || measureName === "oneInSync")
+    return "controller";
+  return LOG_MEASURES.some((name) => name === measureName) ? "logs" : undefined;
 }
 
 export function findSceneFeatureProblem(
@@ -22,10 +23,11 @@ export function findSceneFeatureProblem(
   return (
     (diagram &&
       findFeatureProblem(diagram, file, [...path, "picture"], `Choose another picture instead of "${picture}".`)) ??
-    findFirstProblem(measures, ([where, { of }]) => {
+    findFirstProblem(measures, ([measurePath, { of }]) => {
       const feature = featureOfMeasure(of);
       return (
-        feature && findFeatureProblem(feature, file, [...where, "of"], `Choose another measure instead of "${of}".`)
+        feature &&
+        findFeatureProblem(feature, file, [...measurePath, "of"], `Choose another measure instead of "${of}".`)
       );
     }) ??
     (turn && findFeatureProblem("phoneRuns", file, [...path, "turn"], "Remove the exercise.")) ??

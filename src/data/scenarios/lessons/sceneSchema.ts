@@ -70,7 +70,7 @@ const time = defineCodec(
 const anyNumber = numberWithin(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
 /** A range of two numbers. `example` is shown in error messages. */
-function ends(value: ReturnType<typeof numberWithin>, example: string) {
+function rangeCodec(value: ReturnType<typeof numberWithin>, example: string) {
   return defineCodec(
     z
       .tuple([value, value], { error: orMissing(`must be two numbers, such as ${example}`) })
@@ -81,7 +81,7 @@ function ends(value: ReturnType<typeof numberWithin>, example: string) {
 }
 
 /** One number, or the lowest and the highest allowed number; null means no limit. */
-const is = defineCodec(
+const allowedRange = defineCodec(
   z.union([anyNumber, z.tuple([z.nullable(anyNumber), z.nullable(anyNumber)])], {
     error: "must be a number or a range [min, max]",
   }),
@@ -152,20 +152,21 @@ const measure = unionCodec("of", [
   measureCodec("moduloMoves", {}),
 ]);
 
-const condition = objectCodec({ measure, is });
+const condition = objectCodec({ measure, is: allowedRange });
 
 /** Conditions under which a sentence is true, by name. */
 const conditions = defineCodec(
   z.record(z.string(), condition.check),
-  (file): readonly SentenceCondition[] => Object.entries(file).map(([name, one]) => ({ name, ...condition.read(one) })),
-  (all) => Object.fromEntries(all.map((one) => [one.name, condition.write(one)])),
+  (file): readonly SentenceCondition[] =>
+    Object.entries(file).map(([name, entry]) => ({ name, ...condition.read(entry) })),
+  (list) => Object.fromEntries(list.map((entry) => [entry.name, condition.write(entry)])),
 );
 
 /** The conditions of a question, whose list is empty where the file has none. */
 const questionConditions = defineCodec(
   z.optional(conditions.check),
   (file = {}) => conditions.read(file),
-  (all) => (all.length === 0 ? undefined : conditions.write(all)),
+  (list) => (list.length === 0 ? undefined : conditions.write(list)),
 );
 
 /** The actions of a button. A lesson keeps them in the form of the file. */
@@ -181,8 +182,8 @@ const pick = defineCodec(
 /** The position of a choice: from 1 in a file, from 0 in a run. */
 const choice = defineCodec(
   integerWithin(1, 4),
-  (place) => place - 1,
-  (place) => place + 1,
+  (oneBased) => oneBased - 1,
+  (zeroBased) => zeroBased + 1,
 );
 
 const trial = objectCodec({
@@ -200,7 +201,7 @@ const reason = objectCodec({
    * The guesses that get this explanation: the position of a choice (from 1); a replica or "nobody"; a number, or the
    * lowest and the highest. Absent: every wrong guess.
    */
-  guess: z.optional(z.union([replica.check, z.literal("nobody"), is.check])),
+  guess: z.optional(z.union([replica.check, z.literal("nobody"), allowedRange.check])),
   /** The on-screen evidence against the guess. Accepts the same placeholders as `after`. */
   fact: prose,
   /** The consequence that would follow if the guess were right. */
@@ -215,26 +216,26 @@ type Kind = SceneQuestion["kind"];
 type GuessFile = z.output<typeof reason.check>["guess"];
 
 function guessesOf(kind: Kind, guess: GuessFile): NumberRange {
-  if (guess === undefined) return is.read([null, null]);
-  if (typeof guess === "string") return is.read(pick.read(guess));
-  return is.read(kind === "choose" && typeof guess === "number" ? choice.read(guess) : guess);
+  if (guess === undefined) return allowedRange.read([null, null]);
+  if (typeof guess === "string") return allowedRange.read(pick.read(guess));
+  return allowedRange.read(kind === "choose" && typeof guess === "number" ? choice.read(guess) : guess);
 }
 
 function guessFile(kind: Kind, guesses: NumberRange): GuessFile {
   const { low, high } = guesses;
   if (low === Number.NEGATIVE_INFINITY && high === Number.POSITIVE_INFINITY) return undefined;
   if (kind === "pick") return pick.write(low);
-  return kind === "choose" ? choice.write(low) : is.write(guesses);
+  return kind === "choose" ? choice.write(low) : allowedRange.write(guesses);
 }
 
 function reasonFor(kind: Kind) {
   return defineCodec(
     reason.check,
     (file): GuessReason => {
-      const { guess, ...rest } = reason.read(file);
-      return { ...rest, guesses: guessesOf(kind, guess) };
+      const { guess, ...fields } = reason.read(file);
+      return { ...fields, guesses: guessesOf(kind, guess) };
     },
-    ({ guesses, ...rest }) => reason.write({ ...rest, guess: guessFile(kind, guesses) }),
+    ({ guesses, ...fields }) => reason.write({ ...fields, guess: guessFile(kind, guesses) }),
   );
 }
 
@@ -259,7 +260,7 @@ const whatIf = objectCodec({
     defineCodec(
       listSchema(z.record(z.string(), z.unknown()), 1),
       (file): FileActions => file,
-      (all) => [...all],
+      (actions) => [...actions],
     ),
   ),
   without: optionalField(listCodec(durationCodec, 1)),
@@ -299,15 +300,18 @@ function questionCodec<Name extends Kind, Keys extends object>(kind: Name, keys:
   });
 }
 
-const ask = unionCodec("kind", [
+const questionUnion = unionCodec("kind", [
   questionCodec("choose", {
-    choices: withChecks(listCodec(objectCodec({ say: prose, is }), 2), z.maxLength(4, "must have at most 4 entries")),
+    choices: withChecks(
+      listCodec(objectCodec({ say: prose, is: allowedRange }), 2),
+      z.maxLength(4, "must have at most 4 entries"),
+    ),
     /** The one-based number of the most tempting wrong choice. */
     tempting: choice,
   }),
   questionCodec("pick", { tempting: pick }),
   questionCodec("number", {
-    scale: ends(anyNumber, "[0, 60]"),
+    scale: rangeCodec(anyNumber, "[0, 60]"),
     unit: prose,
     /** The largest error with which a guess still counts as right. */
     near: numberWithin(0, Number.MAX_SAFE_INTEGER),
@@ -367,7 +371,7 @@ export const sceneCodec = objectCodec({
   turn: optionalField(exercise),
   /** Notes that only the lecturer sees. */
   notes: withDefault(nonEmptyString, ""),
-  ask: optionalField(ask),
+  ask: optionalField(questionUnion),
 });
 
 /** The description of a lesson in the list of lessons. */
@@ -376,7 +380,7 @@ export const lessonCodec = objectCodec({
   question: prose,
   minutes: integerWithin(1, 600),
   /** The minutes of a lecture at which this lesson begins and ends. */
-  lecture: optionalField(ends(integerWithin(0, 600), "[5, 13]")),
+  lecture: optionalField(rangeCodec(integerWithin(0, 600), "[5, 13]")),
   takeHome: prose,
   tryThis: prose,
   /** Actions of the button beside `tryThis`, which do the first step of that task. */
@@ -387,6 +391,6 @@ export const lessonCodec = objectCodec({
 });
 
 export type SceneFile = z.output<typeof sceneCodec.check>;
-export type AskFile = z.output<typeof ask.check>;
+export type AskFile = z.output<typeof questionUnion.check>;
 export type ReasonFile = z.output<typeof reason.check>;
 export type MeasureFile = z.output<typeof measure.check>;

@@ -7,11 +7,11 @@ export type WhatIfCombination = readonly number[];
 /** Every combination is a separate run, and all are computed while the user reads. */
 export const MAX_WHAT_IF_COMBINATIONS = 30;
 
-type Valued = Pick<WhatIfParameter, "name" | "values" | "with">;
+type ParameterValues = Pick<WhatIfParameter, "name" | "values" | "with">;
 
 export function listCombinations(numbers: readonly Pick<WhatIfParameter, "values">[]): readonly WhatIfCombination[] {
   return numbers.reduce<readonly WhatIfCombination[]>(
-    (choices, { values }) => choices.flatMap((choice) => values.map((_, place) => [...choice, place])),
+    (choices, { values }) => choices.flatMap((choice) => values.map((_, index) => [...choice, index])),
     [[]],
   );
 }
@@ -24,17 +24,20 @@ export function initialCombination(numbers: readonly WhatIfParameter[]): WhatIfC
 /** Replaces `{name}` placeholders. A string that is only a placeholder takes the value's own type. */
 export function substituteWhatIfValues(
   actions: FileActions,
-  numbers: readonly Valued[],
+  numbers: readonly ParameterValues[],
   choice: WhatIfCombination,
 ): FileActions {
-  const named = new Map<string, unknown>(
-    numbers.flatMap(({ name, values, with: others }, at) =>
-      Object.entries({ ...others, [name]: values }).map(([own, all]) => [`{${own}}`, all[choice[at] ?? 0]] as const),
+  const valueByPlaceholder = new Map<string, unknown>(
+    numbers.flatMap(({ name, values, with: linkedValues }, index) =>
+      Object.entries({ ...linkedValues, [name]: values }).map(
+        ([placeholder, valueList]) => [`{${placeholder}}`, valueList[choice[index] ?? 0]] as const,
+      ),
     ),
   );
-  const filled = (_key: string, value: unknown): unknown =>
+  const substitute = (_key: string, value: unknown): unknown =>
     typeof value === "string"
-      ? (named.get(value) ?? value.replaceAll(/\{[^{}]*\}/g, (braces) => String(named.get(braces) ?? braces)))
+      ? (valueByPlaceholder.get(value) ??
+        value.replaceAll(/\{[^{}]*\}/g, (braces) => String(valueByPlaceholder.get(braces) ?? braces)))
       : value;
-  return JSON.parse(JSON.stringify(actions), filled);
+  return JSON.parse(JSON.stringify(actions), substitute);
 }

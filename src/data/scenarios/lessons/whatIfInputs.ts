@@ -8,11 +8,11 @@ import { substituteWhatIfValues, type WhatIfCombination } from "./whatIfCombinat
 /** The lesson's run with the values of `choice`. Its script ends at `end`. */
 export function buildWhatIfInputs(
   inputs: RunInputs,
-  drag: SceneWhatIf,
+  whatIf: SceneWhatIf,
   choice: WhatIfCombination,
   end: Micros,
 ): RunInputs {
-  const actions: FileActions = substituteWhatIfValues(drag.actions, drag.numbers, choice);
-  const commands = inputs.commands.filter(({ at }) => drag.without?.includes(at) !== true);
+  const actions: FileActions = substituteWhatIfValues(whatIf.actions, whatIf.numbers, choice);
+  const commands = inputs.commands.filter(({ at }) => whatIf.without?.includes(at) !== true);
   return addScriptedCommands({ ...inputs, commands }, compileWhatIfActions(actions, inputs.config, end));
 }

@@ -17,11 +17,14 @@ type WhatIfFile = NonNullable<AskFile["drag"]>;
 /** Options that link one action to another. They could clash with the lesson's own script. */
 const LINKING_OPTIONS = ["for", "label", "script", "leftOut", "was"] as const;
 
-function numberProblem(path: JsonPath, { values, start, with: others = {} }: WhatIfFile["numbers"][number]): Problem {
-  if (values.some((value, at) => value <= (values[at - 1] ?? Number.NEGATIVE_INFINITY)))
+function numberProblem(
+  path: JsonPath,
+  { values, start, with: linkedValues = {} }: WhatIfFile["numbers"][number],
+): Problem {
+  if (values.some((value, index) => value <= (values[index - 1] ?? Number.NEGATIVE_INFINITY)))
     return problemAt([...path, "values"], "must be in ascending order", values);
   if (!values.includes(start)) return problemAt([...path, "start"], 'must be one of "values"', start);
-  const [name] = Object.entries(others).find(([, all]) => all.length !== values.length) ?? [];
+  const [name] = Object.entries(linkedValues).find(([, valueList]) => valueList.length !== values.length) ?? [];
   if (name === undefined) return undefined;
   return problemAt([...path, "with", name], `must have ${values.length} entries, one for each of "values"`);
 }
@@ -30,30 +33,36 @@ function numberProblem(path: JsonPath, { values, start, with: others = {} }: Wha
 function namesProblem(
   path: JsonPath,
   text: string,
-  named: readonly { readonly name: string }[],
+  definitions: readonly { readonly name: string }[],
   list: string,
 ): Problem {
-  const [said, names] = [[...text.matchAll(/\{([^{}]*)\}/g)].map(([, name]) => name), named.map(({ name }) => name)];
-  const unknown = said.find((name) => !names.some((known) => known === name));
+  const [placeholders, names] = [
+    [...text.matchAll(/\{([^{}]*)\}/g)].map(([, name]) => name),
+    definitions.map(({ name }) => name),
+  ];
+  const unknown = placeholders.find((name) => !names.some((definedName) => definedName === name));
   if (unknown !== undefined)
     return problemAt(
       path,
       `{${unknown}} is not defined. Add it to "${list}", or remove it from ${VALUE_PLACEHOLDER}.`,
       text,
     );
-  const odd = names.find((name, at) => said.filter((one) => one === name).length !== 1 || names.indexOf(name) < at);
-  if (odd === undefined) return undefined;
-  return problemAt(path, `{${odd}} must appear exactly once in ${VALUE_PLACEHOLDER} and once in "${list}".`, text);
+  const misused = names.find(
+    (name, index) =>
+      placeholders.filter((placeholder) => placeholder === name).length !== 1 || names.indexOf(name) < index,
+  );
+  if (misused === undefined) return undefined;
+  return problemAt(path, `{${misused}} must appear exactly once in ${VALUE_PLACEHOLDER} and once in "${list}".`, text);
 }
 
 /** The problem of a number that changes no action. */
 function unusedProblem(
   path: JsonPath,
-  { name, with: others }: WhatIfFile["numbers"][number],
-  drag: WhatIfFile,
+  { name, with: linkedValues }: WhatIfFile["numbers"][number],
+  whatIf: WhatIfFile,
 ): Problem {
-  const actions = JSON.stringify(drag.do);
-  const isUsed = [name, ...Object.keys(others ?? {})].some((one) => actions.includes(`{${one}}`));
+  const actions = JSON.stringify(whatIf.do);
+  const isUsed = [name, ...Object.keys(linkedValues ?? {})].some((placeholder) => actions.includes(`{${placeholder}}`));
   return isUsed
     ? undefined
     : problemAt(
@@ -66,17 +75,17 @@ function unusedProblem(
 function filledProblem(
   check: (path: JsonPath, action: ActionFile) => Problem,
   path: JsonPath,
-  filled: unknown,
+  substitutedAction: unknown,
 ): Problem {
-  const read = actionForm.check.safeParse(filled);
-  if (!read.success) {
-    const problem = problemFromZodIssues(filled, read.error.issues);
+  const parsed = actionForm.check.safeParse(substitutedAction);
+  if (!parsed.success) {
+    const problem = problemFromZodIssues(substitutedAction, parsed.error.issues);
     return { ...problem, path: [...path, ...problem.path] };
   }
-  if (read.data.at === undefined) return problemAt([...path, "at"], "is missing");
-  const key = LINKING_OPTIONS.find((name) => Object.hasOwn(read.data, name));
+  if (parsed.data.at === undefined) return problemAt([...path, "at"], "is missing");
+  const key = LINKING_OPTIONS.find((name) => Object.hasOwn(parsed.data, name));
   return key === undefined
-    ? check(path, read.data)
+    ? check(path, parsed.data)
     : problemAt([...path, key], "is not allowed in the actions of a drag. Remove it.");
 }
 
@@ -84,9 +93,9 @@ function filledProblem(
 export function validateWhatIf(
   check: (path: JsonPath, action: ActionFile) => Problem,
   path: JsonPath,
-  drag: WhatIfFile,
+  whatIf: WhatIfFile,
 ): Problem {
-  const { numbers, results } = drag;
+  const { numbers, results } = whatIf;
   const count = numbers.reduce((product, { values }) => product * values.length, 1);
   if (count > MAX_WHAT_IF_COMBINATIONS)
     return problemAt(
@@ -94,14 +103,14 @@ export function validateWhatIf(
       `the values form ${count} combinations, but the limit is ${MAX_WHAT_IF_COMBINATIONS}. Remove some values.`,
     );
   return (
-    findFirstProblem(numbers, (number, at) => numberProblem([...path, "numbers", at], number)) ??
-    namesProblem([...path, "say"], drag.say, numbers, "numbers") ??
-    namesProblem([...path, "after"], drag.after, results, "results") ??
+    findFirstProblem(numbers, (parameter, index) => numberProblem([...path, "numbers", index], parameter)) ??
+    namesProblem([...path, "say"], whatIf.say, numbers, "numbers") ??
+    namesProblem([...path, "after"], whatIf.after, results, "results") ??
     findFirstProblem(listCombinations(numbers), (choice) =>
-      findFirstProblem(substituteWhatIfValues(drag.do, numbers, choice), (one, at) =>
-        filledProblem(check, [...path, "do", at], one),
+      findFirstProblem(substituteWhatIfValues(whatIf.do, numbers, choice), (substitutedAction, index) =>
+        filledProblem(check, [...path, "do", index], substitutedAction),
       ),
     ) ??
-    findFirstProblem(numbers, (number, at) => unusedProblem([...path, "numbers", at], number, drag))
+    findFirstProblem(numbers, (parameter, index) => unusedProblem([...path, "numbers", index], parameter, whatIf))
   );
 }

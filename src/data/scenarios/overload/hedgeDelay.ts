@@ -26,8 +26,10 @@ function maxTypicalLatency(
   links: readonly LinkOverride[],
   kind: MessageClass,
 ) {
-  const ways = [quality, ...links.map((link) => link.quality)];
-  return ways.map((way) => p99Latency(way.latencyByClass?.[kind] ?? way.latency)).reduce(later, minimumLatency);
+  const qualities = [quality, ...links.map((link) => link.quality)];
+  return qualities
+    .map((linkQuality) => p99Latency(linkQuality.latencyByClass?.[kind] ?? linkQuality.latency))
+    .reduce(later, minimumLatency);
 }
 
 /** The most processing time that one search needs on a machine, which may search several shards in sequence. */
@@ -46,11 +48,12 @@ function searchWork({ cluster, shards, k }: HedgeDelayInputs): number {
  * Twice the sum of the longest typical round trip and the search time, rounded up to a millisecond and capped at the
  * client timeout.
  */
-export function defaultHedgeDelay(asked: HedgeDelayInputs): Micros {
-  const { network, clientTimeout } = asked;
-  const there = network.overrides.filter(({ from }) => isClient(from));
-  const back = network.overrides.filter(({ to }) => isClient(to));
-  const roundTrip = maxTypicalLatency(network, there, "request") + maxTypicalLatency(network, back, "reply");
-  const wait = 2 * (roundTrip + searchWork(asked));
+export function defaultHedgeDelay(inputs: HedgeDelayInputs): Micros {
+  const { network, clientTimeout } = inputs;
+  const linksFromClients = network.overrides.filter(({ from }) => isClient(from));
+  const linksToClients = network.overrides.filter(({ to }) => isClient(to));
+  const roundTrip =
+    maxTypicalLatency(network, linksFromClients, "request") + maxTypicalLatency(network, linksToClients, "reply");
+  const wait = 2 * (roundTrip + searchWork(inputs));
   return micros(Math.min(millis(Math.ceil(wait / millis(1))), clientTimeout));
 }

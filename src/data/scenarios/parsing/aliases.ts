@@ -38,9 +38,11 @@ export function findAliasesAmong(words: readonly string[]): typeof ROWS {
   return ROWS.filter(({ name, old }) => words.includes(name) && words.includes(old));
 }
 
-/** Translates the name of an option or action. Pass `among` if `word` comes from a list that may hold other names. */
-export function currentSpelling(word: string, among?: readonly string[]): string {
-  return (among === undefined ? ROWS : findAliasesAmong(among)).find(({ old }) => old === word)?.name ?? word;
+/** Translates the name of an option or action. Pass `allowedWords` if `word` comes from a list that may hold other names. */
+export function currentSpelling(word: string, allowedWords?: readonly string[]): string {
+  return (
+    (allowedWords === undefined ? ROWS : findAliasesAmong(allowedWords)).find(({ old }) => old === word)?.name ?? word
+  );
 }
 
 /** The spelling that `options` uses for an option; the current spelling if the option is absent. */
@@ -52,8 +54,8 @@ export function spellingIn(options: object, option: string): string {
 
 /** The other spelling of the option at `path`, if it has one. */
 export function otherSpellingAt(path: readonly string[]): string | undefined {
-  const [within, key] = [path.slice(0, -1).join("."), path.at(-1)];
-  const row = ROWS.find(({ name, old, parent }) => (key === name || key === old) && parent?.test(within));
+  const [parentPath, key] = [path.slice(0, -1).join("."), path.at(-1)];
+  const row = ROWS.find(({ name, old, parent }) => (key === name || key === old) && parent?.test(parentPath));
   return key === row?.name ? row?.old : row?.name;
 }
 

@@ -10,43 +10,49 @@ import { listSchema, strictRecord } from "./validators.ts";
 type Check = z.core.$ZodType;
 
 /**
- * Converts between file and model values. `Written` is wider than `Model` if the codec can encode more than it decodes.
+ * Converts between file and model values. `Writable` is wider than `Model` if the codec can encode more than it decodes.
  */
-export interface Codec<Checked extends Check = Check, Model = unknown, Written = Model> {
-  readonly check: Checked;
-  read(file: z.output<Checked>): Model;
-  write(model: Written): z.output<Checked>;
+export interface Codec<Schema extends Check = Check, Model = unknown, Writable = Model> {
+  readonly check: Schema;
+  read(file: z.output<Schema>): Model;
+  write(model: Writable): z.output<Schema>;
 }
 
 /** A codec, or a plain validator for a value that needs no conversion. */
 export type Part = Check | Codec;
 export type CodecShape = Readonly<Record<string, Part>>;
 
-type CheckOf<Of> = Of extends { readonly check: infer Checked extends Check } ? Checked : Of extends Check ? Of : never;
+type CheckOf<Type> = Type extends { readonly check: infer Schema extends Check }
+  ? Schema
+  : Type extends Check
+    ? Type
+    : never;
 /** The type of a value in a file. */
-export type Encoded<Of> = z.output<CheckOf<Of>>;
+export type Encoded<Type> = z.output<CheckOf<Type>>;
 /** The type of a value in a run, after it was read from a file. */
-export type Decoded<Of> = Of extends { read(file: never): infer Model } ? Model : z.output<Of>;
+export type Decoded<Type> = Type extends { read(file: never): infer Model } ? Model : z.output<Type>;
 /** The type of a value in a run, before it is written to a file. */
-type WrittenOf<Of> = Of extends { write(model: infer Written): unknown } ? Written : z.output<Of>;
+type WrittenOf<Type> = Type extends { write(model: infer Writable): unknown } ? Writable : z.output<Type>;
 
-type NameOf<Key, Of> = Of extends { readonly as: infer Name extends string } ? Name : Key;
-type Missing<Of> = { [Key in keyof Of]: undefined extends Of[Key] ? Key : never }[keyof Of];
-type Flat<Of> = { readonly [Key in keyof Of]: Of[Key] };
-type Read<Of> = Flat<Omit<Of, Missing<Of>> & { [Key in Missing<Of>]?: Exclude<Of[Key], undefined> }>;
-type Written<Of> = Flat<Omit<Of, Missing<Of>> & { [Key in Missing<Of>]?: Of[Key] }>;
+type NameOf<Key, Type> = Type extends { readonly as: infer Name extends string } ? Name : Key;
+type Missing<Type> = { [Key in keyof Type]: undefined extends Type[Key] ? Key : never }[keyof Type];
+type Flat<Type> = { readonly [Key in keyof Type]: Type[Key] };
+type WithoutUndefined<Type> = Flat<
+  Omit<Type, Missing<Type>> & { [Key in Missing<Type>]?: Exclude<Type[Key], undefined> }
+>;
+type WithOptionalKeys<Type> = Flat<Omit<Type, Missing<Type>> & { [Key in Missing<Type>]?: Type[Key] }>;
 
-type ObjectCodec<Of extends CodecShape> = Codec<
-  z.ZodMiniObject<{ -readonly [Key in keyof Of]: CheckOf<Of[Key]> }, z.core.$strict>,
-  Read<{ [Key in keyof Of as NameOf<Key, Of[Key]>]: Decoded<Of[Key]> }>,
-  Written<{ [Key in keyof Of as NameOf<Key, Of[Key]>]: WrittenOf<Of[Key]> }>
+type ObjectCodec<Type extends CodecShape> = Codec<
+  z.ZodMiniObject<{ -readonly [Key in keyof Type]: CheckOf<Type[Key]> }, z.core.$strict>,
+  WithoutUndefined<{ [Key in keyof Type as NameOf<Key, Type[Key]>]: Decoded<Type[Key]> }>,
+  WithOptionalKeys<{ [Key in keyof Type as NameOf<Key, Type[Key]>]: WrittenOf<Type[Key]> }>
 >;
 
-export function defineCodec<Checked extends Check, Model>(
-  check: Checked,
-  read: (file: z.output<Checked>) => Model,
-  write: (model: Model) => z.output<Checked>,
-): Codec<Checked, Model> {
+export function defineCodec<Schema extends Check, Model>(
+  check: Schema,
+  read: (file: z.output<Schema>) => Model,
+  write: (model: Model) => z.output<Schema>,
+): Codec<Schema, Model> {
   return { check, read, write };
 }
 
@@ -55,50 +61,50 @@ function toCodec(part: Part): Codec {
 }
 
 /** A field that is called `name` in the model. */
-export function renamedField<Name extends string, Of extends Part>(name: Name, part: Of) {
-  return { ...(toCodec(part) as Codec<CheckOf<Of>, Decoded<Of>, WrittenOf<Of>>), as: name };
+export function renamedField<Name extends string, Type extends Part>(name: Name, part: Type) {
+  return { ...(toCodec(part) as Codec<CheckOf<Type>, Decoded<Type>, WrittenOf<Type>>), as: name };
 }
 
-/** Composes a conversion with `inner`: `read` runs after decoding, and `write` before encoding. */
-export function mapCodec<Checked extends Check, Inner, Back, Model>(
-  inner: Codec<Checked, Inner, Back>,
+/** Composes a conversion with `innerCodec`: `read` runs after decoding, and `write` before encoding. */
+export function mapCodec<Schema extends Check, Inner, InnerWritable, Model>(
+  innerCodec: Codec<Schema, Inner, InnerWritable>,
   read: (inner: Inner) => Model,
-  write: (model: Model) => Back,
-): Codec<Checked, Model> {
+  write: (model: Model) => InnerWritable,
+): Codec<Schema, Model> {
   return defineCodec(
-    inner.check,
-    (file) => read(inner.read(file)),
-    (model) => inner.write(write(model)),
+    innerCodec.check,
+    (file) => read(innerCodec.read(file)),
+    (model) => innerCodec.write(write(model)),
   );
 }
 
 /** Adds validators for the file value. */
-export function withChecks<Of extends Codec<z.ZodMiniType>>(
-  inner: Of,
-  ...checks: Parameters<Of["check"]["check"]>
-): Of {
-  return { ...inner, check: inner.check.check(...checks) };
+export function withChecks<Type extends Codec<z.ZodMiniType>>(
+  innerCodec: Type,
+  ...checks: Parameters<Type["check"]["check"]>
+): Type {
+  return { ...innerCodec, check: innerCodec.check.check(...checks) };
 }
 
-export function optionalField<Of extends Part>(
-  part: Of,
-): Codec<z.ZodMiniOptional<CheckOf<Of>>, Decoded<Of> | undefined, WrittenOf<Of> | undefined> {
+export function optionalField<Type extends Part>(
+  part: Type,
+): Codec<z.ZodMiniOptional<CheckOf<Type>>, Decoded<Type> | undefined, WrittenOf<Type> | undefined> {
   const { check, read, write } = toCodec(part);
-  const unlessMissing = (way: (value: unknown) => unknown) => (value: unknown) =>
-    value === undefined ? undefined : way(value);
+  const unlessMissing = (convert: (value: unknown) => unknown) => (value: unknown) =>
+    value === undefined ? undefined : convert(value);
   return defineCodec(z.optional(check), unlessMissing(read), unlessMissing(write)) as Codec<never, never>;
 }
 
-/** An optional field that defaults to `usual`. The default is omitted when encoding. */
-export function withDefault<Of extends Part>(
-  part: Of,
-  usual: Decoded<Of>,
-): Codec<z.ZodMiniOptional<CheckOf<Of>>, Decoded<Of>, WrittenOf<Of>> {
+/** An optional field that defaults to `defaultValue`. The default is omitted when encoding. */
+export function withDefault<Type extends Part>(
+  part: Type,
+  defaultValue: Decoded<Type>,
+): Codec<z.ZodMiniOptional<CheckOf<Type>>, Decoded<Type>, WrittenOf<Type>> {
   const { check, read, write } = toCodec(part);
   return defineCodec(
     z.optional(check),
-    (file) => (file === undefined ? usual : read(file)),
-    (model) => (model === usual ? undefined : write(model)),
+    (file) => (file === undefined ? defaultValue : read(file)),
+    (model) => (model === defaultValue ? undefined : write(model)),
   ) as Codec<never, never>;
 }
 
@@ -107,15 +113,19 @@ export function deprecatedSpellingOf(name: AliasedName) {
   return z.meta({ deprecated: true, description: `The old spelling of "${name}".` });
 }
 
-type AliasedField<Name extends AliasedName, Of> = Codec<z.ZodMiniOptional<CheckOf<Of>>, Decoded<Of>, WrittenOf<Of>> & {
+type AliasedField<Name extends AliasedName, Type> = Codec<
+  z.ZodMiniOptional<CheckOf<Type>>,
+  Decoded<Type>,
+  WrittenOf<Type>
+> & {
   readonly as: OldSpelling<Name>;
 };
 
 /** The two spellings of a field, to spread into the shape of an {@link objectCodec}. A file may use only one. */
-export function aliasedField<Name extends AliasedName, Of extends Part>(
+export function aliasedField<Name extends AliasedName, Type extends Part>(
   name: Name,
-  part: Of,
-): Record<Name | OldSpelling<Name>, AliasedField<Name, Of>> {
+  part: Type,
+): Record<Name | OldSpelling<Name>, AliasedField<Name, Type>> {
   const { old } = ALIASES[name];
   const field = renamedField(old, optionalField(part));
   const isRequired = !(toCodec(part).check instanceof z.ZodMiniOptional);
@@ -146,10 +156,10 @@ function spellingChecks(shape: CodecShape) {
   return [check, z.meta({ allOf })];
 }
 
-export function listCodec<Of extends Part>(
-  part: Of,
+export function listCodec<Type extends Part>(
+  part: Type,
   atLeast = 0,
-): Codec<z.ZodMiniArray<CheckOf<Of>>, readonly Decoded<Of>[], readonly WrittenOf<Of>[]> {
+): Codec<z.ZodMiniArray<CheckOf<Type>>, readonly Decoded<Type>[], readonly WrittenOf<Type>[]> {
   const { check, read, write } = toCodec(part);
   return defineCodec(
     listSchema(check, atLeast),
@@ -158,8 +168,8 @@ export function listCodec<Of extends Part>(
   ) as Codec<never, never>;
 }
 
-/** A strict object. Undefined fields are omitted in both directions. `otherwise` is the error for a non-object. */
-export function objectCodec<Of extends CodecShape>(shape: Of, otherwise?: string): ObjectCodec<Of> {
+/** A strict object. Undefined fields are omitted in both directions. `typeMessage` is the error for a non-object. */
+export function objectCodec<Type extends CodecShape>(shape: Type, typeMessage?: string): ObjectCodec<Type> {
   const parts = Object.entries(shape).map(([key, part]) => {
     const name = "as" in part && typeof part.as === "string" ? part.as : key;
     return { key, name, ...toCodec(part) };
@@ -180,38 +190,39 @@ export function objectCodec<Of extends CodecShape>(shape: Of, otherwise?: string
     }
     return file;
   };
-  const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.check])), otherwise);
+  const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.check])), typeMessage);
   const checks = spellingChecks(shape);
   const check = checks.length === 0 ? record : record.check(...checks);
   return defineCodec(check, read, write) as Codec<never, never>;
 }
 
 /** A discriminated union. The discriminator is called `key` in the file and `name` in the model. */
-export function unionCodec<const Of extends readonly Codec[]>(
+export function unionCodec<const Type extends readonly Codec[]>(
   key: string,
-  forms: Of,
+  forms: Type,
   name = key,
 ): Codec<
-  z.ZodMiniDiscriminatedUnion<{ [At in keyof Of]: CheckOf<Of[At]> }>,
-  Decoded<Of[number]>,
-  WrittenOf<Of[number]>
+  z.ZodMiniDiscriminatedUnion<{ [At in keyof Type]: CheckOf<Type[At]> }>,
+  Decoded<Type[number]>,
+  WrittenOf<Type[number]>
 > {
   const wordOf = ({ check }: Codec): unknown =>
     (check as z.ZodMiniObject<Record<string, z.ZodMiniLiteral>>).shape[key]?.def.values[0];
-  const byWord = new Map(forms.map((one) => [wordOf(one), one]));
-  const formOfKind = (value: Readonly<Record<string, never>>, at: string): Codec => present(byWord.get(value[at]), key);
-  const [first, ...more] = forms.map(({ check: one }) => one as z.core.$ZodTypeDiscriminable);
-  const check = z.discriminatedUnion(key, [present(first, key), ...more]);
+  const byWord = new Map(forms.map((form) => [wordOf(form), form]));
+  const formOfKind = (value: Readonly<Record<string, never>>, tagKey: string): Codec =>
+    present(byWord.get(value[tagKey]), key);
+  const [firstCheck, ...otherChecks] = forms.map(({ check: formCheck }) => formCheck as z.core.$ZodTypeDiscriminable);
+  const check = z.discriminatedUnion(key, [present(firstCheck, key), ...otherChecks]);
   const read = (file: never) => formOfKind(file, key).read(file);
   const write = (model: never) => formOfKind(model, name).write(model);
   return { check, read, write } as Codec<never, never>;
 }
 
-/** The fields of `whole` whose values differ from those in `usual`. */
-export function omitDefaults<Whole extends object>(whole: Whole, usual: Partial<Whole>): Partial<Whole> {
-  const part: Partial<Whole> = {};
-  for (const key in whole) {
-    if (JSON.stringify(whole[key]) !== JSON.stringify(usual[key])) part[key] = whole[key];
+/** The fields of `options` whose values differ from those in `defaults`. */
+export function omitDefaults<Options extends object>(options: Options, defaults: Partial<Options>): Partial<Options> {
+  const part: Partial<Options> = {};
+  for (const key in options) {
+    if (JSON.stringify(options[key]) !== JSON.stringify(defaults[key])) part[key] = options[key];
   }
   return part;
 }

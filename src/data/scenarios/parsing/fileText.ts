@@ -1,9 +1,9 @@
 /** Decodes scenario files in the encodings that text editors commonly save. */
 import type { ScenarioResult } from "../scenario.ts";
 
-function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
+function encodingOf([firstByte, secondByte]: Uint8Array): string {
+  if (firstByte === 0xff && secondByte === 0xfe) return "utf-16le";
+  return firstByte === 0xfe && secondByte === 0xff ? "utf-16be" : "utf-8";
 }
 
 /** Limit of bytes in a file. Every JavaScript engine can hold a text of this size. */

@@ -43,20 +43,20 @@ interface OpenContainer {
   readonly lines: Map<string, number>;
 }
 
-/** The value in `text`. `spaced` is the same text with ordinary spaces only. Throws a {@link NotJson}. */
-function parsed(text: string, spaced: string): ParsedWithWarnings<unknown> {
+/** The value in `text`. `normalizedText` is the same text with ordinary spaces only. Throws a {@link NotJson}. */
+function parsed(text: string, normalizedText: string): ParsedWithWarnings<unknown> {
   const warnings: string[] = [];
-  const outer: OpenContainer[] = [];
-  let open: OpenContainer = { values: [], keys: [], lines: new Map() };
+  const enclosing: OpenContainer[] = [];
+  let container: OpenContainer = { values: [], keys: [], lines: new Map() };
   const begin = (_offset: number, _length: number, line: number): void => {
-    if (outer.push(open) > MAX_DEPTH) {
+    if (enclosing.push(container) > MAX_DEPTH) {
       throw new NotJson(`line ${line + 1}: values are nested more than ${MAX_DEPTH} levels deep.`);
     }
-    open = { values: [], keys: [], lines: new Map() };
+    container = { values: [], keys: [], lines: new Map() };
   };
   const end = (value: unknown): void => {
-    open = outer.pop() ?? open;
-    open.values.push(value);
+    container = enclosing.pop() ?? container;
+    container.values.push(value);
   };
   // Read strings from the original text to preserve their whitespace. JSON requires vertical tabs and form feeds to be
   // escaped.
@@ -68,59 +68,61 @@ function parsed(text: string, spaced: string): ParsedWithWarnings<unknown> {
         .replaceAll("\f", "\\f"),
     );
   const takeKey = (key: string, line: number, pathOf: () => JSONPath): void => {
-    const before = open.lines.get(key);
-    open.keys.push(key);
-    open.lines.set(key, line);
-    if (before === undefined || warnings.length === MAX_WARNINGS) return;
-    const where = before === line ? `line ${line}` : `lines ${before} and ${line}`;
+    const previousLine = container.lines.get(key);
+    container.keys.push(key);
+    container.lines.set(key, line);
+    if (previousLine === undefined || warnings.length === MAX_WARNINGS) return;
+    const location = previousLine === line ? `line ${line}` : `lines ${previousLine} and ${line}`;
     warnings.push(
-      formatScenarioProblem(problemAt([...pathOf(), key], `appears twice, on ${where}. Only the last value is used.`)),
+      formatScenarioProblem(
+        problemAt([...pathOf(), key], `appears twice, on ${location}. Only the last value is used.`),
+      ),
     );
   };
   visit(
-    spaced,
+    normalizedText,
     {
       onObjectBegin: begin,
       onArrayBegin: begin,
-      onObjectEnd: () => end(Object.fromEntries(open.keys.map((key, at) => [key, open.values[at]]))),
-      onArrayEnd: () => end(open.values),
+      onObjectEnd: () => end(Object.fromEntries(container.keys.map((key, index) => [key, container.values[index]]))),
+      onArrayEnd: () => end(container.values),
       onObjectProperty: (_key, offset, length, line, _column, pathOf) =>
         takeKey(textAt(offset, length), line + 1, pathOf),
       onLiteralValue: (value: unknown, offset, length) => {
-        open.values.push(typeof value === "string" ? textAt(offset, length) : value);
+        container.values.push(typeof value === "string" ? textAt(offset, length) : value);
       },
       onError: (code, offset, _length, line, column) => {
-        const place = `line ${line + 1}, column ${column + 1}`;
+        const location = `line ${line + 1}, column ${column + 1}`;
         throw new NotJson(
-          `the file is not JSON: ${describeSyntaxError(spaced.slice(offset), place, ADVICE[printParseErrorCode(code)])}`,
+          `the file is not JSON: ${describeSyntaxError(normalizedText.slice(offset), location, ADVICE[printParseErrorCode(code)])}`,
         );
       },
     },
     { allowTrailingComma: true },
   );
-  return { ok: true, value: open.values[0], warnings };
+  return { ok: true, value: container.values[0], warnings };
 }
 
-/** `rest` is the text from the error onwards. */
-function describeSyntaxError(rest: string, place: string, usual: string | undefined): string {
-  if (rest === "") return `it ends unexpectedly at ${place}. Check for a missing closing bracket.`;
-  const [quoted] = rest.slice(0, EXCERPT_LENGTH).split(/[\r\n]/);
-  const advice = rest.startsWith("#") ? "Start comments with //" : usual;
-  return `unexpected ${JSON.stringify(quoted)} at ${place}.${advice === undefined ? "" : ` ${advice}.`}`;
+/** `remainingText` is the text from the error onwards. */
+function describeSyntaxError(remainingText: string, location: string, defaultAdvice: string | undefined): string {
+  if (remainingText === "") return `it ends unexpectedly at ${location}. Check for a missing closing bracket.`;
+  const [excerpt] = remainingText.slice(0, EXCERPT_LENGTH).split(/[\r\n]/);
+  const advice = remainingText.startsWith("#") ? "Start comments with //" : defaultAdvice;
+  return `unexpected ${JSON.stringify(excerpt)} at ${location}.${advice === undefined ? "" : ` ${advice}.`}`;
 }
 
 /** Reads the text of a file. Plain JSON has the value that `JSON.parse` gives it. */
 export function parseLenientJson(text: string): ParsedWithWarnings<unknown> {
-  const spaced = text.replace(OTHER_SPACES, " ");
-  if (spaced.trim() === "") return { ok: false, problem: "the file is empty" };
+  const normalizedText = text.replace(OTHER_SPACES, " ");
+  if (normalizedText.trim() === "") return { ok: false, problem: "the file is empty" };
   try {
-    return parsed(text, spaced);
+    return parsed(text, normalizedText);
   } catch (error) {
     if (!(error instanceof NotJson)) throw error;
-    const other = detectUnsupportedFormat(new TextEncoder().encode(spaced.slice(0, 10_000)));
+    const otherFormat = detectUnsupportedFormat(new TextEncoder().encode(normalizedText.slice(0, 10_000)));
     return {
       ok: false,
-      problem: other === undefined ? error.message : `the file is ${other}, but a scenario must be JSON.`,
+      problem: otherFormat === undefined ? error.message : `the file is ${otherFormat}, but a scenario must be JSON.`,
     };
   }
 }

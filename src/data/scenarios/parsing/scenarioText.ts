@@ -18,8 +18,8 @@ function mayConfigureDatabase(text: string): boolean {
 /** Parses and checks the text of a scenario file. */
 export function parseScenarioText(text: string): ParsedWithWarnings<ScenarioFile> {
   const json = parseLenientJson(text);
-  const checked = json.ok ? checkScenario(json.value) : json;
-  if (checked.ok) return { ok: true, value: checked.value, warnings: json.ok ? json.warnings : [] };
-  if (!mayConfigureDatabase(text)) return checked;
-  return { ok: false, problem: `${checked.problem} ${DATABASE_FILE_ADVICE}` };
+  const checkResult = json.ok ? checkScenario(json.value) : json;
+  if (checkResult.ok) return { ok: true, value: checkResult.value, warnings: json.ok ? json.warnings : [] };
+  if (!mayConfigureDatabase(text)) return checkResult;
+  return { ok: false, problem: `${checkResult.problem} ${DATABASE_FILE_ADVICE}` };
 }

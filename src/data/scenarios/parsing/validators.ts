@@ -13,7 +13,7 @@ export function orMissing(message: string) {
 }
 
 /** Builds the error for a wrong or missing name. `nearest` supplies the "Did you mean" suffix. */
-export function withSuggestion(message: string, nearest: (given: string) => string) {
+export function withSuggestion(message: string, nearest: (input: string) => string) {
   return ({ input }: { readonly input?: unknown }): string =>
     typeof input === "string" ? `${message}, not ${VALUE_PLACEHOLDER}${nearest(input)}` : orMissing(message)({ input });
 }
@@ -62,31 +62,31 @@ export const flag = z.boolean({ error: orMissing("must be true or false") });
 /** A check for one of the words in `choices`. */
 export function oneOf<const Choices extends readonly [string, ...string[]]>(choices: Choices) {
   const message = `must be one of ${choices.join(", ")}`;
-  return z.enum(choices, { error: withSuggestion(message, (given) => suggestWord(given, choices)) });
+  return z.enum(choices, { error: withSuggestion(message, (input) => suggestWord(input, choices)) });
 }
 
-/** The path of the option that means `given` one object deeper, such as `cluster.replicas` for `nodes`. */
-function innerKey(given: string, shape: z.core.$ZodShape): string | undefined {
-  const paths = Object.entries(shape).flatMap(([outer, check]) => {
-    const inner = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
-    const key = inner instanceof z.ZodMiniObject ? findSynonym(given, Object.keys(inner.shape)) : undefined;
-    return key === undefined ? [] : [`${outer}.${currentSpelling(key)}`];
+/** The path of the option that means `input` one object deeper, such as `cluster.replicas` for `nodes`. */
+function innerKey(input: string, shape: z.core.$ZodShape): string | undefined {
+  const paths = Object.entries(shape).flatMap(([outerKey, check]) => {
+    const innerCheck = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
+    const key = innerCheck instanceof z.ZodMiniObject ? findSynonym(input, Object.keys(innerCheck.shape)) : undefined;
+    return key === undefined ? [] : [`${outerKey}.${currentSpelling(key)}`];
   });
   return paths[0];
 }
 
-/** A check for an object with only the options in `shape`. `otherwise` is the message for any other value. */
-export function strictRecord<Shape extends z.core.$ZodLooseShape>(shape: Shape, otherwise = "must be an object") {
+/** A check for an object with only the options in `shape`. `typeMessage` is the message for any other value. */
+export function strictRecord<Shape extends z.core.$ZodLooseShape>(shape: Shape, typeMessage = "must be an object") {
   return z.strictObject(shape, {
     error: (issue) => {
       if (issue.code === "unrecognized_keys") {
         const [key = ""] = issue.keys;
         const limitation = explainNotSimulated(key, Object.keys(shape));
         if (limitation !== undefined) return `unsupported option. ${limitation}`;
-        const near = suggestWord(key, Object.keys(shape)) || formatSuggestion(innerKey(key, shape));
-        return `unknown option${near === "" ? ". Remove it, or check its spelling and position." : near}`;
+        const suggestion = suggestWord(key, Object.keys(shape)) || formatSuggestion(innerKey(key, shape));
+        return `unknown option${suggestion === "" ? ". Remove it, or check its spelling and position." : suggestion}`;
       }
-      return orMissing(otherwise)(issue);
+      return orMissing(typeMessage)(issue);
     },
   });
 }
@@ -97,21 +97,21 @@ const LONG_LIST = 1_000;
 const anyArray: z.core.$constructor<z.ZodMiniArray> = z.ZodMiniArray;
 
 /** A check for a list. In a long list it looks only at the entries up to the first wrong one. */
-const failFastArray: z.core.$constructor<z.ZodMiniArray> = z.core.$constructor("ArrayToFault", (made, definition) => {
-  anyArray.init(made, definition);
+const failFastArray: z.core.$constructor<z.ZodMiniArray> = z.core.$constructor("ArrayToFault", (schema, definition) => {
+  anyArray.init(schema, definition);
   const isWrong = (entry: unknown) => !z.safeParse(definition.element, entry, { reportInput: false }).success;
-  const whole = made._zod.parse;
-  made._zod.parse = (payload, context) => {
+  const parseAll = schema._zod.parse;
+  schema._zod.parse = (payload, context) => {
     const { value } = payload;
-    const wrong = Array.isArray(value) && value.length > LONG_LIST ? value.findIndex(isWrong) : -1;
-    return whole(wrong < 0 ? payload : { ...payload, value: value.slice(0, wrong + 1) }, context);
+    const invalidIndex = Array.isArray(value) && value.length > LONG_LIST ? value.findIndex(isWrong) : -1;
+    return parseAll(invalidIndex < 0 ? payload : { ...payload, value: value.slice(0, invalidIndex + 1) }, context);
   };
 });
 
 /** A check for a list with at least `atLeast` entries. */
 export function listSchema<Item extends z.core.$ZodType>(item: Item, atLeast = 0): z.ZodMiniArray<Item> {
-  const made = new failFastArray({ type: "array", element: item, error: orMissing("must be a list") });
-  return (made as z.ZodMiniArray<Item>).check(
+  const schema = new failFastArray({ type: "array", element: item, error: orMissing("must be a list") });
+  return (schema as z.ZodMiniArray<Item>).check(
     z.minLength(atLeast, `must have at least ${atLeast} ${atLeast === 1 ? "entry" : "entries"}`),
   );
 }

@@ -27,16 +27,16 @@ const MAX_VECTOR_TEXT_LENGTH = Math.ceil((MAX_DIMENSION * FLOAT_BYTES) / 3) * 4;
 /** The vector as text: its float32 values, little-endian, in base64. */
 export function encodeVectorBase64(values: Float32Array): string {
   const view = new DataView(new ArrayBuffer(values.length * FLOAT_BYTES));
-  for (const [at, value] of values.entries()) view.setFloat32(at * FLOAT_BYTES, value, true);
+  for (const [index, value] of values.entries()) view.setFloat32(index * FLOAT_BYTES, value, true);
   return btoa(Array.from(new Uint8Array(view.buffer), (byte) => String.fromCharCode(byte)).join(""));
 }
 
 /** Expects validated base64. Ignores trailing bytes that do not form a whole value. */
 export function decodeVectorBase64(text: string): Float32Array {
-  const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
+  const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
   const view = new DataView(bytes.buffer);
   const length = Math.floor(bytes.length / FLOAT_BYTES);
-  return Float32Array.from({ length }, (_, at) => view.getFloat32(at * FLOAT_BYTES, true));
+  return Float32Array.from({ length }, (_, index) => view.getFloat32(index * FLOAT_BYTES, true));
 }
 
 /** A check for a text with a duration. `problemOf` returns the message for any other text. */
@@ -86,9 +86,9 @@ export const vector = defineCodec(
 );
 
 function name(pattern: RegExp, message: string, controllerHint = "") {
-  const aims = ["leader", "random", "controller"].filter((aim) => pattern.test(aim));
-  const error = withSuggestion(message, (given) =>
-    given === "controller" ? controllerHint : suggestMemberName(given, pattern, aims),
+  const aims = ["leader", "random", "controller"].filter((selector) => pattern.test(selector));
+  const error = withSuggestion(message, (input) =>
+    input === "controller" ? controllerHint : suggestMemberName(input, pattern, aims),
   );
   return z.string({ error }).check(z.regex(pattern, { error }));
 }
@@ -109,13 +109,13 @@ export const client = defineCodec(
 );
 
 /** Two different replicas or clients. `expected` describes such a pair in error messages. */
-function pairCodec<Id>(one: ReturnType<typeof defineCodec<z.ZodMiniString<string>, Id>>, expected: string) {
+function pairCodec<Id>(idCodec: ReturnType<typeof defineCodec<z.ZodMiniString<string>, Id>>, expected: string) {
   return defineCodec(
     z
-      .tuple([one.check, one.check], { error: orMissing(`must be ${expected}`) })
+      .tuple([idCodec.check, idCodec.check], { error: orMissing(`must be ${expected}`) })
       .check(z.refine(([first, second]) => first !== second, `must be ${expected}`)),
-    ([first, second]): readonly [Id, Id] => [one.read(first), one.read(second)],
-    ([first, second]): [string, string] => [one.write(first), one.write(second)],
+    ([first, second]): readonly [Id, Id] => [idCodec.read(first), idCodec.read(second)],
+    ([first, second]): [string, string] => [idCodec.write(first), idCodec.write(second)],
   );
 }
 

@@ -115,8 +115,8 @@ export const NEUTRAL_SHARD_OPTIONS = collectNeutralOptions(shardsShape);
 
 export type ShardsFile = z.output<typeof shardsCodec.check>;
 
-export function buildShardsConfig(given: ShardsFile): ShardsConfig {
-  const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(given);
+export function buildShardsConfig(shardOptions: ShardsFile): ShardsConfig {
+  const { onJoin = "rebuild", zones: layout, ...options } = shardsCodec.read(shardOptions);
   const config = {
     ...DEFAULT_SHARDS,
     ...NEUTRAL_SHARD_OPTIONS.omitFrom(options),
@@ -137,40 +137,42 @@ interface ShardedScenario {
 /** A zone's name begins with a letter, and cannot be treated as a machine, a replica or a client. */
 const ZONE_NAME = /^(?![rmc]\d+$)\p{L}[\p{L}\d -]{0,19}$/u;
 
-function zonesProblem({ zones: all, machines }: ShardsConfig): ScenarioProblem | undefined {
-  if (all === undefined) return undefined;
+function zonesProblem({ zones: zoneList, machines }: ShardsConfig): ScenarioProblem | undefined {
+  if (zoneList === undefined) return undefined;
   const path = ["shards", "zones"];
-  const named = all.flatMap((zone) => zone.machines.map((id, at) => ({ id, at, zone: zone.name })));
-  const odd = all.find(({ name }) => !ZONE_NAME.test(name));
-  if (odd !== undefined) {
+  const assignments = zoneList.flatMap((zone) =>
+    zone.machines.map((id, index) => ({ id, at: index, zone: zone.name })),
+  );
+  const misnamedZone = zoneList.find(({ name }) => !ZONE_NAME.test(name));
+  if (misnamedZone !== undefined) {
     return problemAt(
       path,
       'must have names of up to 20 letters and digits that start with a letter and do not look like an id, such as "rack 1"',
-      odd.name,
+      misnamedZone.name,
     );
   }
-  const forgotten = replicaIds(machines).find((id) => !named.some((one) => one.id === id));
+  const forgotten = replicaIds(machines).find((id) => !assignments.some((assignment) => assignment.id === id));
   if (forgotten !== undefined)
     return problemAt(
       path,
       `${machineName(forgotten)} is not in any zone. List every machine, or give a number of zones instead.`,
     );
-  return findFirstProblem(named, ({ id, at, zone }, position) => {
-    const other = named.slice(0, position).find((one) => one.id === id);
-    const message = `${machineName(id)} is already in zone "${other?.zone}". List each machine only once.`;
-    return other && problemAt([...path, zone, at], message, machineName(id));
+  return findFirstProblem(assignments, ({ id, at, zone }, position) => {
+    const earlierAssignment = assignments.slice(0, position).find((assignment) => assignment.id === id);
+    const message = `${machineName(id)} is already in zone "${earlierAssignment?.zone}". List each machine only once.`;
+    return earlierAssignment && problemAt([...path, zone, at], message, machineName(id));
   });
 }
 
-/** Returns the first problem. `copies` is the replication factor. */
+/** Returns the first problem. `replicaCount` is the replication factor. */
 export function validateShards(
-  { shards: given, cluster }: ShardedScenario,
-  copies: number,
+  { shards: shardOptions, cluster }: ShardedScenario,
+  replicaCount: number,
 ): ScenarioProblem | undefined {
-  if (given === undefined) return undefined;
-  const config = buildShardsConfig(given);
+  if (shardOptions === undefined) return undefined;
+  const config = buildShardsConfig(shardOptions);
   const { machines, by, nprobe = 1, count, room = count } = config;
-  if (given.nprobe !== undefined && by === "hash") {
+  if (shardOptions.nprobe !== undefined && by === "hash") {
     return problemAt(
       ["shards", "nprobe"],
       'requires "by": "nearness". With hash sharding, every search queries every shard.',
@@ -180,34 +182,34 @@ export function validateShards(
   if (nprobe > count) {
     return problemAt(["shards", "nprobe"], `must be at most ${count} (the number of shards)`, nprobe);
   }
-  if (machines < copies) {
-    const message = `must be at least ${copies}, not ${machines}. Each replica of a shard needs its own machine.`;
+  if (machines < replicaCount) {
+    const message = `must be at least ${replicaCount}, not ${machines}. Each replica of a shard needs its own machine.`;
     return problemAt(["shards", "machines"], message, machines);
   }
   if ((cluster?.regions ?? []).length > 0) {
     const problem = findFeatureProblem(
       "regions",
-      { cluster, shards: given },
+      { cluster, shards: shardOptions },
       ["cluster", "regions"],
       'Use "shards.zones" instead.',
     );
     if (problem !== undefined) return problem;
   }
-  const least = Math.ceil((count * copies) / machines);
-  if (room < least) {
+  const minReplicasPerMachine = Math.ceil((count * replicaCount) / machines);
+  if (room < minReplicasPerMachine) {
     return problemAt(
-      ["shards", spellingIn(given, "maxReplicasPerMachine")],
-      `must be at least ${least}, not ${room}. Otherwise the machines cannot hold all replicas.`,
+      ["shards", spellingIn(shardOptions, "maxReplicasPerMachine")],
+      `must be at least ${minReplicasPerMachine}, not ${room}. Otherwise the machines cannot hold all replicas.`,
       room,
     );
   }
-  if (typeof given.zones === "number" && given.zones > machines) {
-    return problemAt(["shards", "zones"], `must be at most ${machines} (the number of machines)`, given.zones);
+  if (typeof shardOptions.zones === "number" && shardOptions.zones > machines) {
+    return problemAt(["shards", "zones"], `must be at most ${machines} (the number of machines)`, shardOptions.zones);
   }
   return zonesProblem(config);
 }
 
 /** Presents zones as regions, so that a scenario can name a zone wherever it can name a region. */
-export function zonesAsRegions({ machines, zones: all = [] }: ShardsConfig) {
-  return { replicaCount: machines, regions: all.map(({ name, machines: replicas }) => ({ name, replicas })) };
+export function zonesAsRegions({ machines, zones: zoneList = [] }: ShardsConfig) {
+  return { replicaCount: machines, regions: zoneList.map(({ name, machines: replicas }) => ({ name, replicas })) };
 }

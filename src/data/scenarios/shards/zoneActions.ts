@@ -55,11 +55,11 @@ export function listZoneCandidates(
   zones.delete("controller");
   const sites = typeof controller.members === "object" ? controller.members : [];
   for (const [zone, machines] of zones) {
-    const whole = zone === controller.region ? [{ name: "controller", ...CERTAIN }] : [];
-    const members = sites.flatMap((site, at) =>
-      "zone" in site && site.zone === zone ? [{ name: "controller", member: at + 1, ...CERTAIN }] : [],
+    const wholeController = zone === controller.region ? [{ name: "controller", ...CERTAIN }] : [];
+    const members = sites.flatMap((site, index) =>
+      "zone" in site && site.zone === zone ? [{ name: "controller", member: index + 1, ...CERTAIN }] : [],
     );
-    zones.set(zone, [...machines, ...whole, ...members]);
+    zones.set(zone, [...machines, ...wholeController, ...members]);
   }
   return zones;
 }
@@ -68,11 +68,12 @@ export function listZoneCandidates(
 function expandForController(file: ActionFile, member: number | undefined): readonly ExpandedAction[] {
   if (file.do !== "crash" && file.do !== "restart" && file.do !== "pause" && file.do !== "resume") return [];
   const timing = actionTimingCodec.read(file);
-  const lasts = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
-  const limited = lasts === undefined ? timing : { ...timing, for: earlier(lasts, timing.for ?? lasts) };
+  const pauseLength = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
+  const limitedTiming =
+    pauseLength === undefined ? timing : { ...timing, for: earlier(pauseLength, timing.for ?? pauseLength) };
   return [
     {
-      file: { ...actionTimingCodec.write(limited), do: `${file.do}Controller`, ...(member && { member }) },
+      file: { ...actionTimingCodec.write(limitedTiming), do: `${file.do}Controller`, ...(member && { member }) },
       ...CERTAIN,
     },
   ];

@@ -67,51 +67,55 @@ function regionQuorumProblem(file: ScenarioFile, { regions }: Topology): Problem
   if (!supports("leaderlessSettings", shapeOfScenario(file)) || leaderless?.quorumOf !== "region") return undefined;
   const [smallest] = [...regions].sort((a, b) => a.replicas.length - b.replicas.length);
   if (smallest === undefined) return undefined;
-  const most = smallest.replicas.length;
-  const range = `${most === 1 ? "1" : `from 1 to ${most}`} (the size of region "${smallest.name}") when "quorumOf" is "region"`;
+  const maxQuorum = smallest.replicas.length;
+  const range = `${maxQuorum === 1 ? "1" : `from 1 to ${maxQuorum}`} (the size of region "${smallest.name}") when "quorumOf" is "region"`;
   const quorum = (key: string, value: number | undefined) => {
-    if ((value ?? defaultQuorum(file)) <= most) return undefined;
-    const what = value === undefined ? `is missing. It must be ${range}` : `must be ${range}`;
-    return problemAt(["cluster", key], what, value);
+    if ((value ?? defaultQuorum(file)) <= maxQuorum) return undefined;
+    const message = value === undefined ? `is missing. It must be ${range}` : `must be ${range}`;
+    return problemAt(["cluster", key], message, value);
   };
   return quorum("writeQuorum", writeQuorum) ?? quorum("readQuorum", readQuorum);
 }
 
 function regionsProblem(topology: Topology): Problem {
   const { regions } = topology;
-  const seen = new Map<string, string>();
-  return findFirstProblem(regions, ({ name, replicas }, at) => {
-    if (regions.findIndex((other) => other.name === name) < at) {
+  const regionByReplica = new Map<string, string>();
+  return findFirstProblem(regions, ({ name, replicas }, index) => {
+    if (regions.findIndex((region) => region.name === name) < index) {
       return problemAt(
-        ["cluster", "regions", at, "name"],
+        ["cluster", "regions", index, "name"],
         `another region is already named ${VALUE_PLACEHOLDER}. Choose a unique name.`,
         name,
       );
     }
     return findFirstProblem(replicas, (replica, position) => {
-      const path = ["cluster", "regions", at, "replicas", position];
-      const other = seen.get(replica);
-      if (other !== undefined)
-        return problemAt(path, `${replica} is already in region "${other}". List each replica only once.`, replica);
-      seen.set(replica, name);
+      const path = ["cluster", "regions", index, "replicas", position];
+      const otherRegion = regionByReplica.get(replica);
+      if (otherRegion !== undefined)
+        return problemAt(
+          path,
+          `${replica} is already in region "${otherRegion}". List each replica only once.`,
+          replica,
+        );
+      regionByReplica.set(replica, name);
       return memberProblem(topology, path, replica);
     });
   });
 }
 
 function networkProblem(network: NonNullable<ScenarioFile["network"]>, topology: Topology): Problem {
-  const linkProblem = findFirstProblem(network.links ?? [], ({ from, to }, at) =>
-    betweenProblem(topology, ["network", "links", at], from, to),
+  const linkProblem = findFirstProblem(network.links ?? [], ({ from, to }, index) =>
+    betweenProblem(topology, ["network", "links", index], from, to),
   );
   const isRegion = (name: string) => topology.regions.some((region) => region.name === name);
   return (
     linkProblem ??
-    findFirstProblem(network.regions ?? [], ({ between }, at) =>
-      findFirstProblem(between, (name, side) =>
+    findFirstProblem(network.regions ?? [], ({ between }, index) =>
+      findFirstProblem(between, (name, endIndex) =>
         isRegion(name)
           ? undefined
           : problemAt(
-              ["network", "regions", at, "between", side],
+              ["network", "regions", index, "between", endIndex],
               `must be the name of a ${topology.machines === undefined ? "region" : "zone"}`,
               name,
             ),
@@ -122,11 +126,11 @@ function networkProblem(network: NonNullable<ScenarioFile["network"]>, topology:
 
 /** The highest number that a machine can have in this run, including machines that join later. */
 function machinesIn({ actions = [] }: ScenarioFile, shards: ShardsFile): number {
-  const joining = actions.filter((action) => action.do === "addMachine");
-  const times = joining.map(({ every, times: most = MAX_REPLICAS }) => (every === undefined ? 1 : most));
+  const addActions = actions.filter((action) => action.do === "addMachine");
+  const times = addActions.map(({ every, times: maxTimes = MAX_REPLICAS }) => (every === undefined ? 1 : maxTimes));
   return Math.min(
     MAX_REPLICAS,
-    times.reduce((sum, one) => sum + one, buildShardsConfig(shards).machines),
+    times.reduce((sum, count) => sum + count, buildShardsConfig(shards).machines),
   );
 }
 
@@ -144,16 +148,16 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
     name,
     replicas: machines.map(machineName),
   }));
-  const whole =
+  const machineTopology =
     file.shards === undefined ? topology : { ...topology, machines: machinesIn(file, file.shards), regions: zones };
   // A self-healing cluster creates replicas with new numbers by itself.
   const highest = highestReplica(
     file.shards?.healAfter === undefined ? topology.replicas : MAX_REPLICAS,
     file.actions ?? [],
   );
-  const ever = { ...whole, replicas: highest.ever };
+  const largestTopology = { ...machineTopology, replicas: highest.ever };
   const topologyFor = (action: ActionFile): Topology => ({
-    ...(action.shard === undefined ? whole : topology),
+    ...(action.shard === undefined ? machineTopology : topology),
     replicas: action.do === "addReplica" || action.do === "setMembers" ? highest.before(action) : highest.at(action),
   });
   const actionProblem = (path: JsonPath, action: ActionFile) => validateAction(file, topologyFor(action), path, action);
@@ -161,7 +165,7 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
     shards: buildShardsConfig(file.shards).count,
     machines: machinesIn(file, file.shards),
   };
-  const named = { replicas: ever.replicas, clients: topology.clients, sharded, hasController };
+  const topologySize = { replicas: largestTopology.replicas, clients: topology.clients, sharded, hasController };
   return (
     rangeProblem(file) ??
     clusterProblem(file, topology) ??
@@ -170,13 +174,13 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
     validateShards(file, topology.replicas) ??
     validateController(file) ??
     validateMetadata(file) ??
-    networkProblem(file.network ?? {}, whole) ??
-    findFirstProblem(file.actions ?? [], (action, at) => {
-      const path = ["actions", at];
+    networkProblem(file.network ?? {}, machineTopology) ??
+    findFirstProblem(file.actions ?? [], (action, index) => {
+      const path = ["actions", index];
       return timingProblem(path, action) ?? actionProblem(path, action);
     }) ??
-    validateRequirements(file.require ?? [], { ...named, expect: file.expect ?? [] }) ??
-    validatePuzzle(file, named) ??
-    validateLessonScenes((path, name) => memberProblem(ever, path, name), actionProblem, file)
+    validateRequirements(file.require ?? [], { ...topologySize, expect: file.expect ?? [] }) ??
+    validatePuzzle(file, topologySize) ??
+    validateLessonScenes((path, name) => memberProblem(largestTopology, path, name), actionProblem, file)
   );
 }

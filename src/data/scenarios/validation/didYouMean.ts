@@ -9,35 +9,37 @@ const WRONG_LETTER_COST = 6;
 /** Number of letters that are compared. No known word is longer, but a word in a file can have any length. */
 const MAX_COMPARED_LENGTH = 60;
 
-/** The cost of turning `given` into `wanted`. */
-function distance(given: string, wanted: string): number {
-  let costs = Array.from({ length: wanted.length + 1 }, (_, at) => at);
-  for (const letter of given) {
+/** The cost of turning `input` into `candidate`. */
+function distance(input: string, candidate: string): number {
+  let costs = Array.from({ length: candidate.length + 1 }, (_, index) => index);
+  for (const character of input) {
     let [diagonal = 0] = costs;
-    let before = diagonal + WRONG_LETTER_COST;
-    costs = costs.map((above, at) => {
-      if (at === 0) return before;
-      const same = letter === wanted[at - 1] ? diagonal : diagonal + WRONG_LETTER_COST;
-      diagonal = above;
-      before = Math.min(same, above + WRONG_LETTER_COST, before + 1);
-      return before;
+    let leftCost = diagonal + WRONG_LETTER_COST;
+    costs = costs.map((aboveCost, index) => {
+      if (index === 0) return leftCost;
+      const substitutionCost = character === candidate[index - 1] ? diagonal : diagonal + WRONG_LETTER_COST;
+      diagonal = aboveCost;
+      leftCost = Math.min(substitutionCost, aboveCost + WRONG_LETTER_COST, leftCost + 1);
+      return leftCost;
     });
   }
   return costs.at(-1) ?? 0;
 }
 
-/** The word that is most similar to `given`, ignoring capitals; of several, the first. */
-export function nearestWord(given: string, words: readonly string[]): string | undefined {
-  const letters = given.slice(0, MAX_COMPARED_LENGTH).toLowerCase();
-  const far = words.map((word) => distance(letters, word.toLowerCase()));
-  return words[far.indexOf(Math.min(...far))];
+/** The word that is most similar to `input`, ignoring capitals; of several, the first. */
+export function nearestWord(input: string, knownWords: readonly string[]): string | undefined {
+  const comparedText = input.slice(0, MAX_COMPARED_LENGTH).toLowerCase();
+  const distances = knownWords.map((word) => distance(comparedText, word.toLowerCase()));
+  return knownWords[distances.indexOf(Math.min(...distances))];
 }
 
-/** The word that `given` misspells; undefined if more than a third of it is wrong. */
-function misspelled(given: string, words: readonly string[]): string | undefined {
-  const nearest = given === "" ? undefined : nearestWord(given, words);
-  const most = WRONG_LETTER_COST * Math.max(1, Math.floor(given.length / 3));
-  return nearest !== undefined && distance(given.toLowerCase(), nearest.toLowerCase()) <= most ? nearest : undefined;
+/** The word that `input` misspells; undefined if more than a third of it is wrong. */
+function findMisspelledWord(input: string, knownWords: readonly string[]): string | undefined {
+  const nearest = input === "" ? undefined : nearestWord(input, knownWords);
+  const maxDistance = WRONG_LETTER_COST * Math.max(1, Math.floor(input.length / 3));
+  return nearest !== undefined && distance(input.toLowerCase(), nearest.toLowerCase()) <= maxDistance
+    ? nearest
+    : undefined;
 }
 
 /** Ends the current sentence and suggests `nearest`. Empty if there is nothing to suggest. */
@@ -49,20 +51,20 @@ export function formatSuggestion(nearest: string | undefined): string {
  * Returns a "Did you mean" suffix, or an empty string. Tries a synonym, a similar spelling, and then a synonym of part
  * of the name, as in `numNodes`.
  */
-export function suggestWord(given: string, words: readonly string[]): string {
-  const letters = given.slice(0, MAX_COMPARED_LENGTH);
-  const parts = letters.split(/[\s_-]+|(?=[A-Z][a-z])/);
-  const [ofPart] = parts.flatMap((part) => findSynonym(part, words) ?? []);
-  const nearest = findSynonym(parts.join(""), words) ?? misspelled(letters, words) ?? ofPart;
-  return formatSuggestion(nearest && currentSpelling(nearest, words));
+export function suggestWord(input: string, knownWords: readonly string[]): string {
+  const comparedText = input.slice(0, MAX_COMPARED_LENGTH);
+  const parts = comparedText.split(/[\s_-]+|(?=[A-Z][a-z])/);
+  const [ofPart] = parts.flatMap((part) => findSynonym(part, knownWords) ?? []);
+  const nearest = findSynonym(parts.join(""), knownWords) ?? findMisspelledWord(comparedText, knownWords) ?? ofPart;
+  return formatSuggestion(nearest && currentSpelling(nearest, knownWords));
 }
 
-/** Suggests a name that matches `pattern`, such as "r1" for "node1". `words` lists other valid values. */
-export function suggestMemberName(given: string, pattern: RegExp, words: readonly string[]): string {
+/** Suggests a name that matches `pattern`, such as "r1" for "node1". `knownWords` lists other valid values. */
+export function suggestMemberName(input: string, pattern: RegExp, knownWords: readonly string[]): string {
   const [, initial = "", digits] =
-    /^([a-z]?)\D*(\d+)$/.exec(given.slice(0, MAX_COMPARED_LENGTH).trim().toLowerCase()) ?? [];
-  if (digits === undefined) return suggestWord(given, words);
+    /^([a-z]?)\D*(\d+)$/.exec(input.slice(0, MAX_COMPARED_LENGTH).trim().toLowerCase()) ?? [];
+  if (digits === undefined) return suggestWord(input, knownWords);
   // Other tools count from 0.
-  const names = [initial, "r", "m", "c"].map((letter) => `${letter}${Math.max(1, Number(digits))}`);
+  const names = [initial, "r", "m", "c"].map((prefix) => `${prefix}${Math.max(1, Number(digits))}`);
   return formatSuggestion(names.find((name) => pattern.test(name)));
 }

@@ -21,11 +21,11 @@ export function problemAt(path: JsonPath, message: string, value?: unknown): Sce
 /** The first problem that `check` finds in a list. */
 export function findFirstProblem<Item>(
   items: readonly Item[],
-  check: (item: Item, at: number) => ScenarioProblem | undefined,
+  check: (item: Item, index: number) => ScenarioProblem | undefined,
 ): ScenarioProblem | undefined {
-  for (const [at, item] of items.entries()) {
-    const found = check(item, at);
-    if (found !== undefined) return found;
+  for (const [index, item] of items.entries()) {
+    const problem = check(item, index);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
@@ -56,17 +56,17 @@ function pathText(path: JsonPath): string {
   return text.replace(/^\./, "");
 }
 
-/** About `room` characters of `value` as JSON, which may be too large or too deeply nested to be converted. */
-function previewJson(value: unknown, room: number): string {
-  if (typeof value === "string") return JSON.stringify(value.slice(0, room));
+/** About `maxLength` characters of `value` as JSON, which may be too large or too deeply nested to be converted. */
+function previewJson(value: unknown, maxLength: number): string {
+  if (typeof value === "string") return JSON.stringify(value.slice(0, maxLength));
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "nothing";
   const isList = Array.isArray(value);
   let text = isList ? "[" : "{";
   for (const key in value) {
-    if (text.length > room) return text;
+    if (text.length > maxLength) return text;
     if (text.length > 1) text += ",";
-    if (!isList) text += `${JSON.stringify(key.slice(0, room))}:`;
-    text += previewJson(Reflect.get(value, key), room - text.length);
+    if (!isList) text += `${JSON.stringify(key.slice(0, maxLength))}:`;
+    text += previewJson(Reflect.get(value, key), maxLength - text.length);
   }
   return text + (isList ? "]" : "}");
 }
@@ -77,12 +77,12 @@ function valueText(value: unknown): string {
 
 /** A problem as one line: path, sentence and value. */
 export function formatScenarioProblem({ path, message, value }: ScenarioProblem): string {
-  const where = path.length === 0 ? "" : `${pathText(path)}: `;
+  const pathPrefix = path.length === 0 ? "" : `${pathText(path)}: `;
   const isComplete = value === undefined || message.includes(VALUE_PLACEHOLDER) || SENTENCE_END.test(message);
   const text = (isComplete ? message : `${message}, not ${VALUE_PLACEHOLDER}`).replace(VALUE_PLACEHOLDER, () =>
     valueText(value),
   );
-  return `${where}${text}${SENTENCE_END.test(text) ? "" : "."}`;
+  return `${pathPrefix}${text}${SENTENCE_END.test(text) ? "" : "."}`;
 }
 
 /** The value at `path` in a parsed file; undefined where the path leads nowhere. */
@@ -102,18 +102,18 @@ function isOfPart({ path, code }: z.core.$ZodIssue): boolean {
 
 /** Suggests a rename if the file uses a synonym of the missing option. */
 function describeMissingOption(file: unknown, path: JsonPath): string {
-  const wanted = [String(path.at(-1))];
-  const other = Object.keys(valueAt(file, path.slice(0, -1)) ?? {}).find(
-    (key) => findSynonym(key, wanted) !== undefined,
+  const spellings = [String(path.at(-1))];
+  const otherKey = Object.keys(valueAt(file, path.slice(0, -1)) ?? {}).find(
+    (key) => findSynonym(key, spellings) !== undefined,
   );
-  return other === undefined ? "is missing" : `is missing. Rename "${other}" to "${wanted[0]}".`;
+  return otherKey === undefined ? "is missing" : `is missing. Rename "${otherKey}" to "${spellings[0]}".`;
 }
 
-function describeUnknown(noun: string, value: unknown, known: readonly string[]): string {
+function describeUnknown(noun: string, value: unknown, knownWords: readonly string[]): string {
   if (typeof value !== "string") return `unknown ${noun} ${VALUE_PLACEHOLDER}`;
-  const limitation = explainNotSimulated(value, known);
+  const limitation = explainNotSimulated(value, knownWords);
   if (limitation !== undefined) return `unsupported ${noun} ${VALUE_PLACEHOLDER}. ${limitation}`;
-  return `unknown ${noun} ${VALUE_PLACEHOLDER}${suggestWord(value, known)}`;
+  return `unknown ${noun} ${VALUE_PLACEHOLDER}${suggestWord(value, knownWords)}`;
 }
 
 /** Recognizes a "restore" action that lacks an end of its link, because its author probably meant a backup. */
@@ -138,20 +138,21 @@ export function problemFromZodIssues(file: unknown, issues: readonly z.core.$Zod
   }
   if (issue.code === "invalid_union" && "discriminator" in issue) {
     const value = valueAt(file, issue.path);
-    const known = "options" in issue && Array.isArray(issue.options) ? issue.options.map(String) : [];
+    const knownWords = "options" in issue && Array.isArray(issue.options) ? issue.options.map(String) : [];
     return {
       path: issue.path,
       message:
         value === undefined
           ? describeMissingOption(file, issue.path)
-          : describeUnknown(NOUNS.get(issue.discriminator ?? "") ?? "action", value, known),
+          : describeUnknown(NOUNS.get(issue.discriminator ?? "") ?? "action", value, knownWords),
       value,
     };
   }
   if (issue.code === "invalid_union") {
     // When several forms are allowed, the author probably meant the one in which only an inner part is wrong.
-    const meant = issue.errors.flatMap((inner) => inner.slice(0, 1)).find(isOfPart);
-    if (meant !== undefined) return problemFromZodIssues(file, [{ ...meant, path: [...issue.path, ...meant.path] }]);
+    const intendedIssue = issue.errors.flatMap((branchIssues) => branchIssues.slice(0, 1)).find(isOfPart);
+    if (intendedIssue !== undefined)
+      return problemFromZodIssues(file, [{ ...intendedIssue, path: [...issue.path, ...intendedIssue.path] }]);
   }
   return findBackupRestore(file, issue.path) ?? problemAt(issue.path, issue.message, valueAt(file, issue.path));
 }

@@ -52,10 +52,12 @@ const SYNONYM_GROUPS: readonly (readonly string[])[] = [
   "failoverAfter ttl downafter",
 ].map((line) => line.split(" "));
 
-const equalsIgnoringCase = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();
+const equalsIgnoringCase = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
-/** The word among `known` that means the same as `given`, whatever its capitals. */
-export function findSynonym(given: string, known: readonly string[]): string | undefined {
-  const alike = SYNONYM_GROUPS.filter((line) => line.some((word) => equalsIgnoringCase(word, given))).flat();
-  return known.find((word) => equalsIgnoringCase(word, given)) ?? alike.find((word) => known.includes(word));
+/** The word among `knownWords` that means the same as `input`, whatever its capitals. */
+export function findSynonym(input: string, knownWords: readonly string[]): string | undefined {
+  const synonyms = SYNONYM_GROUPS.filter((line) => line.some((word) => equalsIgnoringCase(word, input))).flat();
+  return (
+    knownWords.find((word) => equalsIgnoringCase(word, input)) ?? synonyms.find((word) => knownWords.includes(word))
+  );
 }

@@ -53,10 +53,10 @@ export function memberProblem(topology: Topology, path: JsonPath, name: string |
 export function quorumsProblem(
   { replicas }: Topology,
   path: JsonPath,
-  given: Pick<FileActionOf<"setQuorum">, "writeQuorum" | "readQuorum">,
+  quorums: Pick<FileActionOf<"setQuorum">, "writeQuorum" | "readQuorum">,
 ): Problem {
-  const key = (["writeQuorum", "readQuorum"] as const).find((name) => (given[name] ?? 0) > replicas);
-  return key && problemAt([...path, key], `must be from 1 to ${replicas} (the number of replicas)`, given[key]);
+  const key = (["writeQuorum", "readQuorum"] as const).find((name) => (quorums[name] ?? 0) > replicas);
+  return key && problemAt([...path, key], `must be from 1 to ${replicas} (the number of replicas)`, quorums[key]);
 }
 
 export function listControllerNames({ controller }: Topology): readonly string[] {
@@ -81,8 +81,8 @@ function endpointProblem(topology: Topology, path: JsonPath, name: string): Prob
 }
 
 export function betweenProblem(topology: Topology, path: JsonPath, from: string, to: string): Problem {
-  const wrong = endpointProblem(topology, [...path, "from"], from) ?? endpointProblem(topology, [...path, "to"], to);
-  if (wrong !== undefined) return wrong;
+  const problem = endpointProblem(topology, [...path, "from"], from) ?? endpointProblem(topology, [...path, "to"], to);
+  if (problem !== undefined) return problem;
   if (from === to)
     return problemAt([...path, "to"], `must be different from "from", but both are ${VALUE_PLACEHOLDER}`, to);
   if (
@@ -104,5 +104,7 @@ export function betweenProblem(topology: Topology, path: JsonPath, from: string,
 }
 
 export function indexProblem(topology: Topology, path: JsonPath, replicas: readonly string[] | undefined): Problem {
-  return findFirstProblem(replicas ?? [], (replica, at) => memberProblem(topology, [...path, "replicas", at], replica));
+  return findFirstProblem(replicas ?? [], (replica, index) =>
+    memberProblem(topology, [...path, "replicas", index], replica),
+  );
 }

@@ -31,8 +31,8 @@ interface RunFacts {
 }
 
 interface OptionCondition {
-  /** `given` is the section or action that sets the option. */
-  readonly isUsed: (config: RunConfig, run: RunFacts, given: object) => boolean;
+  /** `options` is the section or action that sets the option. */
+  readonly isUsed: (config: RunConfig, run: RunFacts, options: object) => boolean;
   readonly why: string;
 }
 
@@ -51,7 +51,8 @@ function unlessLegacy(option: string, { isUsed, why }: OptionCondition): readonl
   return [
     option,
     {
-      isUsed: (config, run, given) => isLegacyValue(option, valueAt(given, [option])) || isUsed(config, run, given),
+      isUsed: (config, run, options) =>
+        isLegacyValue(option, valueAt(options, [option])) || isUsed(config, run, options),
       why,
     },
   ];
@@ -67,7 +68,7 @@ const queues: OptionCondition = {
 };
 /** `setRetries` replaces the whole retry policy, so only the `retries` next to the option count. */
 const retries: OptionCondition = {
-  isUsed: (_config, _run, given) => "retries" in given && Number(given.retries) > 0,
+  isUsed: (_config, _run, options) => "retries" in options && Number(options.retries) > 0,
   why: 'It applies only to retries. Set "retries" next to it to 1 or more',
 };
 
@@ -193,9 +194,9 @@ interface Period {
   readonly until: Micros;
 }
 
-function listPeriods(first: RunConfig, commands: readonly TimedCommand[]): readonly Period[] {
+function listPeriods(initialConfig: RunConfig, commands: readonly TimedCommand[]): readonly Period[] {
   const periods: Period[] = [];
-  let config = first;
+  let config = initialConfig;
   for (const { at, command } of commands) {
     if (command.kind !== "leftOut" && !isSetting(command)) continue;
     periods.push({ config, until: at });
@@ -226,12 +227,12 @@ export function warnAboutUnusedOptions(
 ): readonly string[] {
   const periods = listPeriods(config, commands);
   const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
-  const check = (path: JsonPath, given: object, from: Micros = ZERO): readonly string[] =>
-    Object.entries(given).flatMap(([key, value]) => {
+  const check = (path: JsonPath, options: object, from: Micros = ZERO): readonly string[] =>
+    Object.entries(options).flatMap(([key, value]) => {
       if (value === undefined || value === OFF_VALUES[currentSpelling(key)]) return [];
-      const option = key === "on" && "do" in given && given.do === "setDegrade" ? "degrade" : currentSpelling(key);
+      const option = key === "on" && "do" in options && options.do === "setDegrade" ? "degrade" : currentSpelling(key);
       const isMet = ({ isUsed }: OptionCondition): boolean =>
-        periods.some((period) => period.until > from && isUsed(period.config, run, given));
+        periods.some((period) => period.until > from && isUsed(period.config, run, options));
       const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];
       return unmet === undefined
         ? []

@@ -19,7 +19,7 @@ import { formatScenarioProblem, problemAt, VALUE_PLACEHOLDER } from "./scenarioP
 import { warnAboutUnusedOptions } from "./unusedOptions.ts";
 
 /** The commands of a scenario, and the time at which its run ends. */
-interface Compiled {
+interface CompiledCommands {
   readonly config: RunConfig;
   readonly commands: readonly TimedCommand[];
   readonly until: Micros;
@@ -32,73 +32,75 @@ const MIN_REPLICAS_TO_HEAL = 3;
 
 function warnAboutHealing({ cluster, shards }: RunConfig): readonly string[] {
   if (shards?.healAfter === undefined) return [];
-  const unsupported = whyUnsupported("healing", { cluster, shards });
+  const unsupportedReason = whyUnsupported("healing", { cluster, shards });
   const lacksMajority = electsLeader(cluster) && cluster.replicaCount < MIN_REPLICAS_TO_HEAL;
-  if (unsupported === undefined && !lacksMajority) return [];
+  if (unsupportedReason === undefined && !lacksMajority) return [];
   const reason =
-    unsupported === undefined
+    unsupportedReason === undefined
       ? `A majority must agree to replace a replica, and a shard that loses 1 of ${cluster.replicaCount} has no majority. Set "cluster.replicas" to ${MIN_REPLICAS_TO_HEAL} or more.`
-      : `${unsupported} Use a mode with a leader, or remove this option.`;
+      : `${unsupportedReason} Use a mode with a leader, or remove this option.`;
   return [formatScenarioProblem(problemAt(["shards", "healAfter"], `has no effect. ${reason}`))];
 }
 
 /** Warns about the first action that makes heartbeats too infrequent. The initial timings are checked separately. */
-function warnAboutSlowHeartbeats({ config, commands }: Compiled): readonly string[] {
-  let now = config;
+function warnAboutSlowHeartbeats({ config, commands }: CompiledCommands): readonly string[] {
+  let currentConfig = config;
   for (const { at, command } of commands) {
     if (command.kind !== "setTimings") continue;
-    now = configAfterCommand(now, command);
-    const rare = checkHeartbeatInterval(now.cluster);
+    currentConfig = configAfterCommand(currentConfig, command);
+    const rare = checkHeartbeatInterval(currentConfig.cluster);
     if (rare !== undefined) return [`setTimings at ${serializeDuration(at)}: ${rare}`];
   }
   return [];
 }
 
 /** A replica searches exactly while it rebuilds its index. Without a `scanTime`, a rebuild would slow nothing down. */
-function warnAboutFreeScans({ config: { cluster }, commands }: Compiled): readonly string[] {
+function warnAboutFreeScans({ config: { cluster }, commands }: CompiledCommands): readonly string[] {
   if (cluster.scanTime) return [];
   const message =
     'slows no search down. A replica searches exactly while it rebuilds its index, and an exact search takes no time in this run. Set "cluster.scanTime".';
   if (cluster.searchIndex?.insertTime)
     return [formatScenarioProblem(problemAt(["cluster", "searchIndex", "insertTime"], message))];
-  const first = commands.find(({ command }) => command.kind === "setSearchIndex" && command.index?.insertTime);
-  return first === undefined ? [] : [`setSearchIndex at ${serializeDuration(first.at)}: "insertTime" ${message}`];
+  const indexCommand = commands.find(({ command }) => command.kind === "setSearchIndex" && command.index?.insertTime);
+  return indexCommand === undefined
+    ? []
+    : [`setSearchIndex at ${serializeDuration(indexCommand.at)}: "insertTime" ${message}`];
 }
 
 /** A warning about the first action that would only begin after the end of the run, and the number of others. */
-function warnAboutLateActions({ actions = [], inclusive = false }: ScenarioFile, until: Micros): readonly string[] {
-  const late = actions.flatMap(({ at, every }, position) => {
+function warnAboutLateActions({ actions = [], inclusive = false }: ScenarioFile, endTime: Micros): readonly string[] {
+  const lateActions = actions.flatMap(({ at, every }, position) => {
     const first = at ?? every;
     if (first === undefined) return [];
-    const isLate = inclusive ? parseDuration(first) > until : parseDuration(first) >= until;
+    const isLate = inclusive ? parseDuration(first) > endTime : parseDuration(first) >= endTime;
     return isLate ? [{ path: ["actions", position, at === undefined ? "every" : "at"], first }] : [];
   });
-  const [one, ...others] = late;
-  if (one === undefined) return [];
-  const more =
-    others.length === 0
+  const [firstLate, ...otherLate] = lateActions;
+  if (firstLate === undefined) return [];
+  const othersText =
+    otherLate.length === 0
       ? ""
-      : others.length === 1
+      : otherLate.length === 1
         ? " The same applies to 1 more action."
-        : ` The same applies to ${others.length} more actions.`;
-  const where = inclusive ? "is after" : "is not before";
-  const message = `${VALUE_PLACEHOLDER} ${where} the end of the run (${serializeDuration(until)}), so the action never happens.${more} Increase "until".`;
-  return [formatScenarioProblem(problemAt(one.path, message, one.first))];
+        : ` The same applies to ${otherLate.length} more actions.`;
+  const relation = inclusive ? "is after" : "is not before";
+  const message = `${VALUE_PLACEHOLDER} ${relation} the end of the run (${serializeDuration(endTime)}), so the action never happens.${othersText} Increase "until".`;
+  return [formatScenarioProblem(problemAt(firstLate.path, message, firstLate.first))];
 }
 
 function warnAboutFutureRestores({ actions = [] }: ScenarioFile): readonly string[] {
   return actions.flatMap((action, position) => {
     if (action.do !== "restoreBackup" || action.to === undefined) return [];
-    const at = action.at ?? action.every ?? "0s";
-    if (parseDuration(action.to) <= parseDuration(at)) return [];
+    const timeText = action.at ?? action.every ?? "0s";
+    if (parseDuration(action.to) <= parseDuration(timeText)) return [];
     const result = action.replayLog ? "replays the whole log" : "uses the newest backup";
-    const message = `${VALUE_PLACEHOLDER} is later than the restore itself (${at}), so the restore ${result}. Choose a time before the writes that you want to undo.`;
+    const message = `${VALUE_PLACEHOLDER} is later than the restore itself (${timeText}), so the restore ${result}. Choose a time before the writes that you want to undo.`;
     return [formatScenarioProblem(problemAt(["actions", position, "to"], message, action.to))];
   });
 }
 
 /** Only a run without generated requests numbers its requests predictably. */
-function warnAboutUnknownRetries({ config: { workload }, commands }: Compiled): readonly string[] {
+function warnAboutUnknownRetries({ config: { workload }, commands }: CompiledCommands): readonly string[] {
   if (workload.writesPerSecond + workload.readsPerSecond + workload.searchesPerSecond > 0) return [];
   const requestCounts = new Map<ClientId, number>();
   for (const { at, command } of commands) {
@@ -120,10 +122,10 @@ export function warnAboutDatabase(file: ScenarioFile, config: RunConfig): readon
 }
 
 /** One sentence for each thing in a checked file that does not do what it seems to. */
-export function scenarioWarnings(file: ScenarioFile, compiled: Compiled): readonly string[] {
+export function scenarioWarnings(file: ScenarioFile, compiled: CompiledCommands): readonly string[] {
   const isInteractive = compiled.goesOn === true || file.scenes !== undefined || file.goal !== undefined;
   // The app deliberately writes unused settings, because they apply after a mode change.
-  const idle = file.inclusive
+  const idleWarnings = file.inclusive
     ? []
     : [
         ...warnAboutUnusedOptions(file, compiled.config, compiled.commands, isInteractive),
@@ -135,12 +137,12 @@ export function scenarioWarnings(file: ScenarioFile, compiled: Compiled): readon
         ...warnAboutUnlistedController(file.actions ?? [], compiled.config),
       ];
   const timings = timingWarnings(compiled.config);
-  const late = compiled.goesOn === true ? [] : warnAboutLateActions(file, compiled.until);
+  const lateWarnings = compiled.goesOn === true ? [] : warnAboutLateActions(file, compiled.until);
   return [
     ...warnAboutDatabase(file, compiled.config),
     ...timings,
     ...warnAboutSlowHeartbeats(compiled),
-    ...idle,
-    ...late,
+    ...idleWarnings,
+    ...lateWarnings,
   ];
 }
