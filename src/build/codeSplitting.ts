@@ -28,8 +28,8 @@ function isReachableFrom(
 }
 
 /**
- * The chunk `firstEntry` holds only what the first paint needs. Each of `parts` holds its entry modules and any of their
- * imports that no earlier chunk contains.
+ * The chunk `firstEntry` holds only what the first paint needs. Each of `parts` holds its entry modules and any of
+ * their imports that no earlier chunk contains.
  */
 export function defineChunks(
   matches: RequiredMatches,

@@ -44,7 +44,7 @@ export function serialisePart(
 }
 
 /** Checks only the format marker, because `--part` always writes the other fields with it. */
-function isPart(value: unknown): value is PartFile {
+function isPartFile(value: unknown): value is PartFile {
   return typeof value === "object" && value !== null && "format" in value && value.format === "replicascope-part";
 }
 
@@ -60,7 +60,7 @@ function readPart(path: string): PartFile {
   } catch {
     throw new InputError(`${path}: is not the complete output of --part. Run that part again.`);
   }
-  if (!isPart(value)) throw new InputError(`${path}: is not the output of --part`);
+  if (!isPartFile(value)) throw new InputError(`${path}: is not the output of --part`);
   if (value.modelVersion !== MODEL_VERSION) {
     throw new InputError(
       `${path}: was computed by another version of Replicascope. Run that part again with this version.`,
@@ -90,8 +90,8 @@ export function mergeParts(paths: readonly string[]): Pick<PartFile, "order" | "
   const [anyFile] = byPart.values();
   if (anyFile === undefined) throw new InputError("--merge: no file is given");
   const { parts } = anyFile.file;
-  const inOrder = Array.from({ length: parts }, (_, index) => byPart.get(index + 1)?.file.trials);
-  const missing = inOrder.flatMap((trials, index) => (trials === undefined ? [index + 1] : []));
+  const trialsByPart = Array.from({ length: parts }, (_, index) => byPart.get(index + 1)?.file.trials);
+  const missing = trialsByPart.flatMap((trials, index) => (trials === undefined ? [index + 1] : []));
   if (missing.length > 0) {
     const [firstMissing, ...otherMissing] = missing;
     throw new InputError(
@@ -100,5 +100,5 @@ export function mergeParts(paths: readonly string[]): Pick<PartFile, "order" | "
   }
   // Use part 1's scenario name, so that the output does not depend on the order of the files.
   const { order } = (byPart.get(1) ?? anyFile).file;
-  return { order, trials: inOrder.flatMap((trials) => trials ?? []) };
+  return { order, trials: trialsByPart.flatMap((trials) => trials ?? []) };
 }

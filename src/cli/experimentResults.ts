@@ -26,7 +26,7 @@ function formatPlain(results: readonly Result[]): string {
 }
 
 /** A table for an experiment that has no layout of its own. */
-function tabulatePlainly(results: readonly Result[]): ResultTable {
+function buildDefaultTable(results: readonly Result[]): ResultTable {
   const names = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
   const rows = names.map((name) => [name, ...results.map(({ found }) => formatValue(Reflect.get(found, name) ?? "-"))]);
   return { header: [["Case", ...results.map(({ one }) => one.label)]], rows, notes: [], conclusion: "", findings: [] };
@@ -98,6 +98,6 @@ export function formatExperimentResults(
   if (format === "text" && isTerminal && tabulateForTerminal !== undefined)
     return { text: formatTextTable(tabulateForTerminal(byCase)) };
   const table = tabulate?.(byCase);
-  if (format === "markdown") return { text: formatMarkdownResult(table ?? tabulatePlainly(results)) };
+  if (format === "markdown") return { text: formatMarkdownResult(table ?? buildDefaultTable(results)) };
   return { text: table === undefined ? formatPlain(results) : formatTextTable(table) };
 }

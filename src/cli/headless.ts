@@ -72,8 +72,9 @@ function watchSkippedRequests(state: ClusterState, messages: string[]): Observer
       if (event.source !== "client" || event.fact.kind !== "skipped") return;
       const { requestId, what } = event.fact;
       const write = state.writes.find((userWrite) => userWrite.requestId === requestId);
-      const isAsked = write !== undefined || monitorOf(state).searches.some((search) => search.requestId === requestId);
-      if (!isAsked) return;
+      const isScripted =
+        write !== undefined || monitorOf(state).searches.some((search) => search.requestId === requestId);
+      if (!isScripted) return;
       const operation =
         write === undefined ? what : `${write.operation.kind === "put" ? "write" : "delete"} of ${write.operation.id}`;
       const { maxOpen } = state.config.workload;
@@ -111,7 +112,10 @@ function watchIgnoredActions(state: ClusterState, { config }: ScenarioRun, messa
   };
 }
 
-/** Adds the observers that measure a run, and `extraObservers`. Returns a function that makes the report at the run's end. */
+/**
+ * Adds the observers that measure a run, and `extraObservers`. Returns a function that makes the report at the run's
+ * end.
+ */
 function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Observer[]): () => HeadlessRunResult {
   const clusters = run.clusters.map(({ state }) => {
     const lines: string[] = [];
@@ -137,7 +141,7 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
   const start = performance.now();
   return () => {
     for (const observer of extraObservers) observer.finished?.();
-    const inClusters = clusters.flatMap(({ state, lines }, shard) => {
+    const clusterWarnings = clusters.flatMap(({ state, lines }, shard) => {
       const rebuild = isSharded
         ? run.sharded.state.healing.rebuilds.find((candidate) => candidate.shard === shard)
         : undefined;
@@ -146,10 +150,10 @@ function measure(scenario: ScenarioRun, run: Run, extraObservers: readonly Obser
     });
     const measured = reportNow((performance.now() - start) / 1_000);
     const stalledCount = measured.report.healing?.stalled ?? 0;
-    const inMachines = isSharded
+    const machineWarnings = isSharded
       ? [...listEarlierStalls(run.sharded, stalledCount), ...listPendingMachineWork(run.sharded.state)]
       : [];
-    return { ...measured, state: first.state, leftOut: [...ignoredActions, ...inMachines, ...inClusters] };
+    return { ...measured, state: first.state, leftOut: [...ignoredActions, ...machineWarnings, ...clusterWarnings] };
   };
 }
 

@@ -7,7 +7,7 @@ function isSchema(value: unknown): value is Schema {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function schemasIn(value: unknown): readonly Schema[] {
+function toSchemaList(value: unknown): readonly Schema[] {
   return Array.isArray(value) ? value.filter(isSchema) : [];
 }
 
@@ -28,7 +28,7 @@ function formatObjectType({ properties, required, additionalProperties }: Schema
 
 function formatArrayType({ prefixItems, items }: Schema): string {
   if (prefixItems === undefined) return `readonly (${schemaToType(items)})[]`;
-  return `readonly [${schemasIn(prefixItems).map(schemaToType).join(", ")}]`;
+  return `readonly [${toSchemaList(prefixItems).map(schemaToType).join(", ")}]`;
 }
 
 /** Omits numeric ranges and string patterns, which types cannot express. */
@@ -38,7 +38,7 @@ export function schemaToType(schema: unknown): string {
   if (Object.keys(schema).length === 0) return "unknown";
   if (only !== undefined) return JSON.stringify(only);
   if (Array.isArray(choices)) return choices.map((choice) => JSON.stringify(choice)).join(" | ");
-  if (Array.isArray(oneOf)) return schemasIn(oneOf).map(schemaToType).join(" | ");
+  if (Array.isArray(oneOf)) return toSchemaList(oneOf).map(schemaToType).join(" | ");
   if (Array.isArray(type)) return type.map((memberType) => schemaToType({ ...schema, type: memberType })).join(" | ");
   if (type === "object") return formatObjectType(schema);
   if (type === "array") return formatArrayType(schema);

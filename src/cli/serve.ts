@@ -73,8 +73,8 @@ function printNetworkUrls(port: number): void {
 /** Serves the page in `folder` and returns the exit code. After code 0 the server runs until the process is stopped. */
 export async function serve(args: readonly string[], folder: string): Promise<number> {
   const { values: options } = readArguments(args, SERVE_OPTIONS);
-  const askedPort = options.port === undefined ? undefined : Number(options.port);
-  if (askedPort !== undefined && !(/^\d+$/.test(options.port ?? "") && askedPort <= 65_535)) {
+  const requestedPort = options.port === undefined ? undefined : Number(options.port);
+  if (requestedPort !== undefined && !(/^\d+$/.test(options.port ?? "") && requestedPort <= 65_535)) {
     return reportProblem(`--port ${options.port}: must be a whole number up to 65535. Use 0 for any free port.`);
   }
   if (options["behind-proxy"] && !options.share)
@@ -96,10 +96,10 @@ export async function serve(args: readonly string[], folder: string): Promise<nu
   const port: number = await listenOnPort(
     server,
     isPublic ? ALL_INTERFACES : LOOPBACK,
-    askedPort ?? DEFAULT_PORT,
-    askedPort !== undefined,
+    requestedPort ?? DEFAULT_PORT,
+    requestedPort !== undefined,
   );
-  if (askedPort === undefined && port !== DEFAULT_PORT) {
+  if (requestedPort === undefined && port !== DEFAULT_PORT) {
     console.error(
       `Port ${DEFAULT_PORT} is in use, perhaps by another Replicascope, so this server uses port ${port}. Your saved runs are only available on the port where you saved them.`,
     );

@@ -118,9 +118,10 @@ export function readSimOptions(args: readonly string[], isTerminal: boolean = fa
     throw new InputError(`Unexpected argument ${JSON.stringify(extraArgument)}: sim runs one scenario at a time.`);
   const seed = parseDigitsFlag(values, "seed", 0, LAST_SEED);
   const seeds = parseDigitsFlag(values, "seeds", 1, MAX_SEED_COUNT);
-  const ofOne = seeds === undefined ? undefined : SINGLE_RUN_OPTIONS.find((name) => values[name] !== undefined);
-  if (ofOne !== undefined)
-    throw new InputError(`--${ofOne} cannot be used with --seeds. Choose a single run with --seed N.`);
+  const singleRunOption =
+    seeds === undefined ? undefined : SINGLE_RUN_OPTIONS.find((name) => values[name] !== undefined);
+  if (singleRunOption !== undefined)
+    throw new InputError(`--${singleRunOption} cannot be used with --seeds. Choose a single run with --seed N.`);
   const until = parseDurationFlag(values, "until");
   const host = parseChoiceFlag(values, "host", HOSTS) ?? "inline";
   const { trace, history, report = "-", scenes = false } = values;

@@ -147,11 +147,11 @@ export function explainRisk(
   column: DrillColumn,
 ): Pick<TrialExplanation, "cause" | "blamed"> | undefined {
   const context = createContext(worst.failure, column);
-  const needsCopy = risks.includes("failover") || risks.includes("isolation") || risks.includes("diskLoss");
-  const writesAlone =
+  const needsSecondCopy = risks.includes("failover") || risks.includes("isolation") || risks.includes("diskLoss");
+  const acknowledgesAlone =
     replicasToAcknowledge(context.cluster) === 1 ||
     (risks.includes("isolation") && mayDropAllFollowers(context.cluster));
-  if (!needsCopy || !writesAlone) return undefined;
+  if (!needsSecondCopy || !acknowledgesAlone) return undefined;
   const { text, blamed } = stateReason("loss", explainUnsafeWrites(context), presetOfSetup(column.setup));
   return { cause: `No write was lost in these runs, but the newest ones can be, because ${text}.`, blamed };
 }
@@ -195,8 +195,8 @@ export function formatPhase({ seconds, label }: LabelledPhase): string {
 /** The worst run, and the slowest run if the cell shows its outage and that outage has another cause. */
 export function listExplainedRuns({ worst, slowest }: CellResult): readonly FailureTrial[] {
   const explainedKinds = groupMainPhases(worst).map(([{ kind }]) => kind);
-  const isNews = groupMainPhases(slowest).some(([{ kind }]) => !explainedKinds.includes(kind));
-  return isNews || slowest.recovery !== worst.recovery ? [worst, slowest] : [worst];
+  const hasOtherCause = groupMainPhases(slowest).some(([{ kind }]) => !explainedKinds.includes(kind));
+  return hasOtherCause || slowest.recovery !== worst.recovery ? [worst, slowest] : [worst];
 }
 
 /** The cause of a cell's outage and loss; undefined if it has neither. */

@@ -60,8 +60,8 @@ export function describeControllerPlacement(config: RunConfig, preset: Preset | 
   const members = listControllerMembers(config);
   const locationText =
     members.length === 0 ? describeSeparate(config, controller.region) : describeMembers(config, members);
-  const isOutside = members.some(({ address, zone }) => !isReplica(address) && zone === undefined);
-  const outage = isOutside ? describeZoneOutage(config) : undefined;
+  const hasZonelessMember = members.some(({ address, zone }) => !isReplica(address) && zone === undefined);
+  const outage = hasZonelessMember ? describeZoneOutage(config) : undefined;
   const outageNote = outage === undefined ? "" : ` A member on its own machine is assumed ${outage}.`;
   return [`${capitalize(nameController(preset))} ${locationText}.${outageNote}`];
 }

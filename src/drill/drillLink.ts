@@ -63,25 +63,25 @@ export function drillLinkFragment(clusters: readonly LinkedCluster[]): string {
   return packFragment("drill", JSON.stringify({ version: DOCUMENT_VERSION, model: MODEL_VERSION, clusters: entries }));
 }
 
-function cannotOpen(reason: string): ScenarioResult<never> {
+function toLinkProblem(reason: string): ScenarioResult<never> {
   return { ok: false, problem: `The link to the drill cannot be opened. ${reason}` };
 }
 
 function parseDocument(json: unknown): ScenarioResult<readonly LinkedCluster[]> {
   const linkVersions = versions.safeParse(json).data;
   if (linkVersions !== undefined && (linkVersions.version > DOCUMENT_VERSION || linkVersions.model > MODEL_VERSION)) {
-    return cannotOpen("It was made by a newer Replicascope.");
+    return toLinkProblem("It was made by a newer Replicascope.");
   }
   const checkResult = document.safeParse(json, { reportInput: false });
   if (!checkResult.success)
-    return cannotOpen(formatScenarioProblem(problemFromZodIssues(json, checkResult.error.issues)));
+    return toLinkProblem(formatScenarioProblem(problemFromZodIssues(json, checkResult.error.issues)));
   const era = eraOfModel(checkResult.data.model);
   const clusters: LinkedCluster[] = [];
   for (const [index, entry] of checkResult.data.clusters.entries()) {
     const file = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...entry.setup }, era);
-    if (!file.ok) return cannotOpen(`clusters[${index}].setup.${file.problem}`);
+    if (!file.ok) return toLinkProblem(`clusters[${index}].setup.${file.problem}`);
     if (entry.selected !== undefined && clusters.some(({ selected }) => selected !== undefined))
-      return cannotOpen(`clusters[${index}].selected: only one cluster can have a selected cell`);
+      return toLinkProblem(`clusters[${index}].selected: only one cluster can have a selected cell`);
     clusters.push({ ...entry, setup: setupOfScenario(file.value) });
   }
   return { ok: true, value: clusters };
@@ -95,7 +95,7 @@ export function readDrillLink(fragment: string): ScenarioResult<readonly LinkedC
   try {
     json = JSON.parse(text);
   } catch {
-    return cannotOpen("Its contents cannot be read.");
+    return toLinkProblem("Its contents cannot be read.");
   }
   return parseDocument(json);
 }

@@ -69,11 +69,11 @@ function prepareRun(setup: ClusterSetup): ClusterSetup {
   const workload = planWorkload(setup);
   const { cluster, shards } = configOfSetup({ ...setup, workload });
   const needsLeader = electsLeader(cluster) && cluster.initialLeader === undefined;
-  const needsNews = cluster.controller !== undefined && !cluster.controller.announcesDown;
+  const lacksDownNotice = cluster.controller !== undefined && !cluster.controller.announcesDown;
   return {
     ...setup,
     workload,
-    ...(needsNews && {
+    ...(lacksDownNotice && {
       cluster: { ...setup.cluster, controller: { announcesDown: true, ...setup.cluster?.controller } },
     }),
     ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }),

@@ -91,13 +91,13 @@ export function chooseBothDownTime({ cluster }: RunConfig): Micros {
 /** How long to keep a fault in a second run, in case the cluster was merely slow to recover from it in the first. */
 export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Micros {
   const healAfter = healingTime(config) ?? NEVER;
-  const afterHealing = healAfter <= MAX_AWAITED_HEALING ? roundUp(healAfter + faultLength, FAULT_LENGTH_STEP) : ZERO;
+  const healingLength = healAfter <= MAX_AWAITED_HEALING ? roundUp(healAfter + faultLength, FAULT_LENGTH_STEP) : ZERO;
   const { cluster, workload } = config;
   // Without a leader, a client may wait for each silent replica in turn.
   const afterTimeouts = hasLeader(cluster)
     ? ZERO
     : earlier(roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP), MAX_AWAITED_RECOVERY);
-  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), later(afterHealing, afterTimeouts));
+  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), later(healingLength, afterTimeouts));
 }
 
 /** A fault after which a replica without a leader has stopped answering. The usual length outlasts every other timeout. */

@@ -135,16 +135,16 @@ export const isolateLeader: FailureScript = (script, { faultLength, ...options }
 export const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { run, config } = script;
   const absence = present(options.absence, "the follower's absence");
-  const bothDown = chooseBothDownTime(config);
+  const bothDownTime = chooseBothDownTime(config);
   const leader = findLeader(script, options);
   const follower = findFollowerTarget(listRoles(run), config, leader);
   script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
   script.wait(absence);
   script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
-  script.wait(bothDown);
+  script.wait(bothDownTime);
   script.act({ do: "restart", ...aimAt(config, follower.member) });
   script.wait(faultLength);
-  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(bothDown)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
+  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(bothDownTime)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
   return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }], hazards: ["failover", "restart"] };
 };
 
@@ -167,9 +167,9 @@ export const crashZone: FailureScript = (script, options) => {
   // An action on a zone includes its controller, but a region is not a target.
   const sites = typeof cluster.controller?.members === "object" ? cluster.controller.members : [];
   const members = sites.flatMap((site, index) => ("zone" in site && site.zone === zone ? [{ member: index + 1 }] : []));
-  const controllerAims = shards === undefined ? [...(hitsController ? [{}] : []), ...members] : [];
+  const controllerTargets = shards === undefined ? [...(hitsController ? [{}] : []), ...members] : [];
   script.act(...aims.map((selector): ActionFile => ({ do: "crash", ...selector, silent: true })));
-  script.act(...controllerAims.map((selector): ActionFile => ({ do: "crashController", ...selector })));
+  script.act(...controllerTargets.map((selector): ActionFile => ({ do: "crashController", ...selector })));
   script.wait(options.faultLength);
   const repair = aims.map((selector): ActionFile => ({ do: "restart", ...selector }));
   const victims = [
@@ -179,7 +179,7 @@ export const crashZone: FailureScript = (script, options) => {
   ];
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
-    repair: [...repair, ...controllerAims.map((selector): ActionFile => ({ do: "restartController", ...selector }))],
+    repair: [...repair, ...controllerTargets.map((selector): ActionFile => ({ do: "restartController", ...selector }))],
     hazards: ["failover", "restart"],
     isolatedClients: listClientsInZone(script.config, zone),
   };

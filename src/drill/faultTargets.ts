@@ -78,7 +78,10 @@ function pickTarget(shards: Shards, members: readonly string[], score: (member: 
   return { member, leads: countShards(shards, member, "leader") };
 }
 
-/** The member that leads the most shards. Without leaders, the member that holds the most. `preferredVictims` leaders come first. */
+/**
+ * The member that leads the most shards. Without leaders, the member that holds the most. `preferredVictims` leaders
+ * come first.
+ */
 export function findLeaderTarget(shards: Shards, config: RunConfig, preferredVictims: readonly string[] = []): Target {
   return pickTarget(shards, listMembers(config), (member) => {
     const ledShardCount = countShards(shards, member, "leader");

@@ -22,7 +22,7 @@ function describeEndedLevels({ sequences, level }: UnfinishedSearch): string | u
   return `${plural(sequences - level.tried, "sequence")} of ${formatMaxSteps(level.steps - 1)}`;
 }
 
-function afterEndedLevels(search: UnfinishedSearch, text: string): string {
+function prefixEndedLevels(search: UnfinishedSearch, text: string): string {
   const endedLevels = describeEndedLevels(search);
   return endedLevels === undefined ? text : `No loss in ${endedLevels}. ${text}`;
 }
@@ -31,7 +31,7 @@ function describeProgress(search: UnfinishedSearch): string {
   const { level } = search;
   if (level.steps === 0) return "Starting with a run without faults…";
   const limit = level.allowed < level.total ? ` (the search stops at ${formatCount(level.allowed)})` : "";
-  return afterEndedLevels(search, `Trying ${plural(level.steps, "step")}: ${formatTried(level)}${limit}`);
+  return prefixEndedLevels(search, `Trying ${plural(level.steps, "step")}: ${formatTried(level)}${limit}`);
 }
 
 /** Has no final full stop. */
@@ -63,7 +63,7 @@ export function describeLossSearch(search: LossSearch): string {
 export function describeCancelledSearch(search: UnfinishedSearch): string {
   const { level } = search;
   if (level.steps === 0) return "Cancelled before the first sequence.";
-  return afterEndedLevels(search, `Cancelled after ${formatTried(level)} of ${plural(level.steps, "step")}.`);
+  return prefixEndedLevels(search, `Cancelled after ${formatTried(level)} of ${plural(level.steps, "step")}.`);
 }
 
 /** Short enough for one line of a terminal. */

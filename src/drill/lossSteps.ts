@@ -36,9 +36,9 @@ function pickRepresentatives(steps: readonly LossStep[], roles: readonly MemberR
 /** The leader, or any replica of a leaderless cluster, with just enough others to acknowledge a write. */
 function findWriteQuorum({ cluster }: RunConfig, runningRoles: readonly MemberRole[]): readonly string[] {
   const size = replicasToAcknowledge(cluster);
-  const isLed = !hasLeader(cluster) || runningRoles[0]?.role === "leader";
+  const isLeaderUp = !hasLeader(cluster) || runningRoles[0]?.role === "leader";
   const leavesSomething = size < cluster.replicaCount || hasController(cluster);
-  return isLed && leavesSomething && size > 1 && size <= runningRoles.length
+  return isLeaderUp && leavesSomething && size > 1 && size <= runningRoles.length
     ? runningRoles.slice(0, size).map(({ member }) => member)
     : [];
 }

@@ -96,7 +96,7 @@ export function isRealDamage({ kind }: RealFinding): boolean {
   return kind === "loss" || kind === "staysWrong" || kind === "unsearchable";
 }
 
-const WARNED_AS: Readonly<Partial<Record<RealFinding["kind"], WarnedError>>> = {
+const WARNING_BY_FINDING: Readonly<Partial<Record<RealFinding["kind"], WarnedError>>> = {
   loss: "loss",
   wrong: "answers",
   staysWrong: "answers",
@@ -105,7 +105,7 @@ const WARNED_AS: Readonly<Partial<Record<RealFinding["kind"], WarnedError>>> = {
 
 /** True if a cell's findings already show the kind of harm that the warning calls possible. */
 export function isConfirmed({ error }: CellWarning, findings: readonly RealFinding[]): boolean {
-  return findings.some(({ kind }) => WARNED_AS[kind] === error);
+  return findings.some(({ kind }) => WARNING_BY_FINDING[kind] === error);
 }
 
 /** A sentence that names the source. */

@@ -76,7 +76,8 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
     script.wait(leavesLeader ? earlier(interval, chooseAbsenceWithinLag(config)) : interval);
     return phrase;
   });
-  const isEven = script.now === FIRST_STEP_AT + steps.length * interval && restartTimeOf(config.cluster) <= interval;
+  const areStepsEven =
+    script.now === FIRST_STEP_AT + steps.length * interval && restartTimeOf(config.cluster) <= interval;
   const roles = readRoles();
   const { crashed, isolated } = findOpenFaults(steps);
   if (isolated.length > 0) script.act({ do: "heal" });
@@ -90,7 +91,7 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const about =
     faults.length === 0
       ? "Nothing fails."
-      : `${capitalize(faults.join(", then "))}. ${isEven ? `Each step lasts ${toSeconds(interval)} s, and then` : "Finally,"} everything is repaired.`;
+      : `${capitalize(faults.join(", then "))}. ${areStepsEven ? `Each step lasts ${toSeconds(interval)} s, and then` : "Finally,"} everything is repaired.`;
   const scenario = script.toScenario({
     title: "Shortest way to lose a write",
     about,

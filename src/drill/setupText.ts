@@ -39,8 +39,8 @@ export function describeSetupSize(setup: ClusterSetup): string {
   if (shards === undefined && zoneCount === 0 && !hasController(cluster) && presetOfSetup(setup) === undefined)
     return `${plural(cluster.replicaCount, "replica")}, no shards`;
   const [nodes, shardCount] = [countNodes(config), shards?.count ?? 1];
-  const isPartly = shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < nodes;
-  const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;
+  const isPartlyZoned = shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < nodes;
+  const zones = zoneCount === 0 ? "" : `${isPartlyZoned ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;
   const replicasText = plural(cluster.replicaCount, "copy", "copies");
   const data = shardCount === 1 ? `${replicasText} of the data` : `${shardCount} shards with ${replicasText} each`;
   const hasOneShard = shardCount === 1 && (shards ?? presetOfSetup(setup)?.database.settings.countShards) !== undefined;

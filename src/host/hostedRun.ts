@@ -78,7 +78,9 @@ async function settleAll<Result>(tasks: readonly Promise<Result>[]): Promise<rea
   return results;
 }
 
-/** Returns the time of the last scripted command, or undefined if none remains after the first `executedCount` commands. */
+/**
+ * Returns the time of the last scripted command, or undefined if none remains after the first `executedCount` commands.
+ */
 export function findScriptEndTime({ commands }: RunInputs, executedCount: number): Micros | undefined {
   const lastScriptIndex = commands.findLastIndex((timedCommand) => timedCommand.script === true);
   return lastScriptIndex < executedCount ? undefined : commands[lastScriptIndex]?.at;
@@ -139,8 +141,8 @@ export class HostedRun extends ClusterPosition {
     if (localReplicas === undefined) return;
     this.#localRun = undefined;
     if (this.#scheduling.dropsObserver) this.state.observer = undefined;
-    const leftOver = this.#host.running().filter((id) => !localReplicas.has(id));
-    await settleAll(leftOver.map((id) => attributeErrors(id, this.#host.stop(id))));
+    const staleReplicas = this.#host.running().filter((id) => !localReplicas.has(id));
+    await settleAll(staleReplicas.map((id) => attributeErrors(id, this.#host.stop(id))));
     await settleAll(
       [...localReplicas.values()].map((replica) => attributeErrors(replica.id, this.#host.load(replica))),
     );
@@ -359,8 +361,8 @@ export class HostedRun extends ClusterPosition {
   }
 
   /**
-   * Schedules the index build that `nextCommand` needs, and returns true if the command should wait for it. It returns true
-   * only once per command, so a caller that does not wait still makes progress.
+   * Schedules the index build that `nextCommand` needs, and returns true if the command should wait for it. It returns
+   * true only once per command, so a caller that does not wait still makes progress.
    */
   #waitsFor(nextCommand: TimedCommand): boolean {
     if (this.#preparedCommand === nextCommand || getRequestedIndex(nextCommand) === undefined) return false;

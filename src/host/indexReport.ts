@@ -35,13 +35,13 @@ function mayLackSetting({ queue }: ClusterView, { id, status }: Member): boolean
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */
 async function evaluateReplica(run: AnyHostedRun, member: Member, question: IndexQueries): Promise<IndexEvaluation> {
-  const ofRun = cache.get(run) ?? new Map<ReplicaId, CachedEvaluation>();
-  cache.set(run, ofRun);
+  const runCache = cache.get(run) ?? new Map<ReplicaId, CachedEvaluation>();
+  cache.set(run, runCache);
   const cacheKey = buildCacheKey(run.state, member);
-  const cached = ofRun.get(member.id);
+  const cached = runCache.get(member.id);
   if (cached?.standing === cacheKey) return cached.examined;
   const evaluation = await run.look(member.id, "examine", question, run.isExact);
-  if (!mayLackSetting(run.state, member)) ofRun.set(member.id, { standing: cacheKey, examined: evaluation });
+  if (!mayLackSetting(run.state, member)) runCache.set(member.id, { standing: cacheKey, examined: evaluation });
   return evaluation;
 }
 

@@ -35,7 +35,7 @@ export class ItemFollower {
   readonly #timeline: Timeline;
   readonly #tracers = new WeakMap<Run, readonly ItemTracer[]>();
   /** Counts across frames, because during playback a frame has only a few events. */
-  readonly #isLookDue = everyFewEvents(() => true);
+  readonly #isCheckDue = everyFewEvents(() => true);
   #replay: Replay | undefined;
   /** True if the last frame had the item. */
   #isShown = false;
@@ -67,7 +67,7 @@ export class ItemFollower {
     this.#replay = replay;
     const end = this.#clock.now() + budgetMs * (this.#isShown ? SHOWN_BUDGET_FACTOR : 1);
     const shouldStop = (): boolean => {
-      if (!this.#isLookDue()) return false;
+      if (!this.#isCheckDue()) return false;
       this.#timeline.look(replay.run, moment);
       return this.#clock.now() >= end;
     };

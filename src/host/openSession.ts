@@ -119,7 +119,7 @@ class WorkerSession implements PageSession {
   #inputs: RunInputs;
   #lastFrame: Frame | undefined;
   /** The time of the last frame or command. */
-  #at = ZERO;
+  #lastKnownTime = ZERO;
   #isPlaying = true;
   #rate = 1;
   #pendingCalls = 0;
@@ -158,7 +158,7 @@ class WorkerSession implements PageSession {
     if (vectors !== thread.vectors) this.#table.clear();
     thread.vectors = vectors;
     this.#inputs = inputs;
-    if (typeof to === "number") this.#at = to;
+    if (typeof to === "number") this.#lastKnownTime = to;
     return true;
   }
 
@@ -167,7 +167,7 @@ class WorkerSession implements PageSession {
   }
 
   async inputs(): Promise<{ readonly inputs: RunInputs; readonly at: Micros }> {
-    if (this.#isBroken()) return { inputs: this.#inputs, at: this.#at };
+    if (this.#isBroken()) return { inputs: this.#inputs, at: this.#lastKnownTime };
     return await this.#callQuietly((simulation) => simulation.session.inputs());
   }
 
@@ -178,7 +178,7 @@ class WorkerSession implements PageSession {
       internEmbeddings(this.#table, frame.events);
       if (frame.preview !== undefined) return frame;
       this.#lastFrame = frame;
-      this.#at = frame.virtualNow;
+      this.#lastKnownTime = frame.virtualNow;
       return frame;
     } catch (error) {
       // After any error, the page keeps the last frame, with the error in it.
@@ -193,7 +193,7 @@ class WorkerSession implements PageSession {
     if (outcome.taken) {
       const { recorded, before } = outcome;
       this.#inputs = withUserCommand(this.#inputs, before, recorded);
-      this.#at = recorded.at;
+      this.#lastKnownTime = recorded.at;
     }
     return toCommandOutcome(outcome);
   }

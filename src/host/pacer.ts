@@ -51,8 +51,8 @@ export class Pacer {
   targetAt(realMs: number, virtualTime: Micros): Micros {
     const elapsedMs = Math.min(Math.max(0, realMs - this.#realMs), MAX_TICK_MS);
     this.#realMs = realMs;
-    const mostAhead = MAX_TICK_MS * 1_000 * this.#rate;
-    this.#target = Math.min(this.#target + elapsedMs * 1_000 * this.#rate, virtualTime + mostAhead);
+    const maxLead = MAX_TICK_MS * 1_000 * this.#rate;
+    this.#target = Math.min(this.#target + elapsedMs * 1_000 * this.#rate, virtualTime + maxLead);
     return micros(Math.floor(this.#target));
   }
 

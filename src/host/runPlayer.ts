@@ -107,7 +107,7 @@ export class RunPlayer {
   beginPacing(): void {
     if (this.#openRun === undefined) return;
     this.#pacer.begin(this.#clock.now(), this.#openRun.run.at);
-    this.#tickIn(0);
+    this.#scheduleTick(0);
   }
 
   /** Lets the run catch up briefly before a frame is built. */
@@ -173,10 +173,10 @@ export class RunPlayer {
     this.#pacer.note(this.#clock.now(), run.at);
     if (run.at >= this.limit) this.pause();
     if (hasArrived === true && !this.#queue.contended) this.#openRun?.travel.catchUp(run.at, CHECKPOINT_BUDGET_MS);
-    this.#tickIn(hasArrived === true ? TICK_MS : 0);
+    this.#scheduleTick(hasArrived === true ? TICK_MS : 0);
   }
 
-  #tickIn(delay: number): void {
+  #scheduleTick(delay: number): void {
     if (this.#isClosed || this.#isTickQueued || !this.#isMoving()) return;
     this.#cancelTick();
     this.#cancelTick = this.#clock.after(delay, () => void this.#tick());

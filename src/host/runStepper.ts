@@ -112,8 +112,9 @@ export class RunStepper {
       this.#origin = search.direction === "next" ? shownMoment.moment : undefined;
     if (search.direction === "next" || shownMoment.moment.events === 0) return plan;
     const origin = this.#origin;
-    const isBetween = origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shownMoment.moment);
-    return isBetween ? { to: origin } : (plan ?? { to: ZERO });
+    const isOriginCloser =
+      origin !== undefined && (step?.at ?? 0) + 1 < origin.at && isEarlier(origin, shownMoment.moment);
+    return isOriginCloser ? { to: origin } : (plan ?? { to: ZERO });
   }
 
   /** Call this before the first frame at the plan's destination. */

@@ -19,23 +19,22 @@ function listAttempts(client: ClientState, question: ReadQuery, now: Micros, con
   return effects.flatMap((effect) => (effect.kind === "send" ? effect.to : []));
 }
 
-/** For each shard, the replicas that the client would try if none of them answered. Empty unless the shard is `askedShards`. */
+/**
+ * For each shard, the replicas that the client would try if none of them answered. Empty unless the shard is
+ * `askedShards`.
+ */
 export function predictTargets(
   { state, clusters }: ShardedWorld,
   id: ClientId,
   question: ReadQuery,
   askedShards: readonly number[],
 ): readonly (readonly ReplicaId[])[] {
-  const clusterCopies = clusters.map(({ clients, config }) => ({
+  const clones = clusters.map(({ clients, config }) => ({
     config,
     clients: clients.map((client) => ({ ...client })),
   }));
-  chooseReplicas(
-    { state: { ...state, routing: structuredClone(state.routing) }, clusters: clusterCopies },
-    id,
-    askedShards,
-  );
-  return clusterCopies.map(({ clients, config }, shard) => {
+  chooseReplicas({ state: { ...state, routing: structuredClone(state.routing) }, clusters: clones }, id, askedShards);
+  return clones.map(({ clients, config }, shard) => {
     const client = clients[clientSlotOf(id)];
     return client !== undefined && askedShards.includes(shard) ? listAttempts(client, question, state.now, config) : [];
   });

@@ -144,8 +144,8 @@ export class HostedSession implements ControllableSession {
       const from = this.#player.failure === undefined ? this.#player.opened?.travel : undefined;
       if (this.#player.opened !== undefined || typeof to !== "number" || to > MAX_TIME_WITHOUT_CHECKPOINTS)
         await loadCheckpointCode();
-      const { way, travel } = planReplay(inputs, dataset, to, this.#clock, from);
-      return { way, travel, arrive: () => this.#takeOver(inputs, way, travel) };
+      const { way, travel: navigator } = planReplay(inputs, dataset, to, this.#clock, from);
+      return { way, travel: navigator, arrive: () => this.#takeOver(inputs, way, navigator) };
     });
   }
 
@@ -169,19 +169,19 @@ export class HostedSession implements ControllableSession {
     this.#seeks += 1;
     const seek = this.#seeks;
     await this.#startReplay(async () => {
-      const { run, travel } = this.#player.requireRun();
+      const { run, travel: navigator } = this.#player.requireRun();
       if (seek !== this.#seeks) return undefined;
       this.#player.pause();
       await loadCheckpointCode();
-      const replay = find(travel, run);
+      const replay = find(navigator, run);
       const { inputs } = run.inputs();
       const arrive = async () => {
         result = replay.hasFound ? "found" : "nothing";
         if (!replay.hasFound) return;
-        this.#openReplayedRun(inputs, replay, travel);
+        this.#openReplayedRun(inputs, replay, navigator);
         onShown?.();
       };
-      return { way: replay, travel, arrive };
+      return { way: replay, travel: navigator, arrive };
     });
     return result;
   }
@@ -290,13 +290,13 @@ export class HostedSession implements ControllableSession {
   async pull(followedId?: string): Promise<Frame> {
     if (followedId !== undefined && this.#stepper === undefined) await this.#loadStepper();
     return await this.#queue.take(async () => {
-      const { run, travel } = this.#player.requireRun();
-      const preview = this.#previews.pull(travel.travelled(run, run.shard).branch, this.#player.rate);
+      const { run, travel: navigator } = this.#player.requireRun();
+      const preview = this.#previews.pull(navigator.travelled(run, run.shard).branch, this.#player.rate);
       if (preview !== undefined) return this.#annotate(preview, followedId);
       await this.#player.advanceForFrame();
-      travel.pulled(run);
+      navigator.pulled(run);
       const frame = buildFrame(run.state, {
-        travelled: { ...travel.travelled(run, run.shard), scriptEnd: run.scriptEnd },
+        travelled: { ...navigator.travelled(run, run.shard), scriptEnd: run.scriptEnd },
         opening: this.#replayRunner.progress,
         indexing: this.#prebuilder.indexing(this.#replayRunner.indexing, run.indexing),
         runId: this.#runId,
@@ -322,14 +322,14 @@ export class HostedSession implements ControllableSession {
   /** Like {@link command}, but also returns the command as recorded in the run's inputs. */
   record(command: UserCommand, shard?: number): Promise<RecordedOutcome> {
     const applyQueued = async () => {
-      const { run, travel } = this.#player.requireRun();
+      const { run, travel: navigator } = this.#player.requireRun();
       if (this.#replayRunner.progress !== undefined)
         return rejectCommand("Another run is being computed. Wait, or cancel it.");
       const execute = async () => {
-        const outcome = await run.command(command, () => travel.commanded(run), shard);
+        const outcome = await run.command(command, () => navigator.commanded(run), shard);
         if (!outcome.taken) return outcome;
         const { at } = outcome.recorded;
-        travel.follow(run.inputs().inputs, at);
+        navigator.follow(run.inputs().inputs, at);
         // Replicas learn of an index in events of this instant. Until then, the recall table and previews would ignore it.
         if (command.kind === "setSearchIndex" && this.#player.isPausedFreely) await run.advance(after(at, micros(1)));
         return outcome;

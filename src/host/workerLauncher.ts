@@ -154,14 +154,14 @@ export class RetryingWorker {
 
   #broke(ownWorker: MultiTaskWorker, reason: string): void {
     // A worker that was already serving notifies its tasks itself.
-    const isTriedAgain = this.#servingWorker !== ownWorker && this.#tryAgain();
+    const isTriedAgain = this.#servingWorker !== ownWorker && this.#retry();
     if (isTriedAgain) return;
     this.#onGone();
     if (this.#servingWorker !== ownWorker) for (const { onBroken } of this.#tasks) onBroken(reason);
   }
 
   /** Falls back to the spare worker or schedules a retry. Returns false when no retries remain. */
-  #tryAgain(): boolean {
+  #retry(): boolean {
     const pause = this.#retryDelays.shift();
     if (spare?.isReady === true) this.#serveWith(spare);
     else if (pause === undefined) return false;

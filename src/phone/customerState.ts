@@ -25,12 +25,12 @@ export const INITIAL_CUSTOMER_STATE: CustomerState = { run: null, shop: null };
  */
 function updateShop(customer: CustomerState, shop: PhoneShopState | null): CustomerState {
   const { shop: previousShop, order, search } = customer;
-  const isAsBefore = previousShop?.search === shop?.search && previousShop?.isTold === shop?.isTold;
+  const isUnchanged = previousShop?.search === shop?.search && previousShop?.isTold === shop?.isTold;
   const keptOrder = order === "missed" ? undefined : order;
   return {
     ...customer,
     shop,
-    search: isAsBefore ? search : undefined,
+    search: isUnchanged ? search : undefined,
     order: shop?.takesOrders === true ? keptOrder : order && "missed",
   };
 }

@@ -64,9 +64,11 @@ export function getCurrentMetrics(player: ExerciseState): readonly number[] | un
   const { turn, played, step = 0 } = player;
   if (played === undefined || played.id !== turn?.id) return undefined;
   const [ownPress, computedPress] = [buildExerciseRequest(player)?.press, played.press];
-  const isOwn = ownPress?.action === computedPress?.action && ownPress?.step === computedPress?.step;
+  const isOwnAction = ownPress?.action === computedPress?.action && ownPress?.step === computedPress?.step;
   // The baseline run is identical up to the step of the action.
-  return isOwn || (computedPress === undefined && step <= (ownPress?.step ?? 0)) ? played.readings[step] : undefined;
+  return isOwnAction || (computedPress === undefined && step <= (ownPress?.step ?? 0))
+    ? played.readings[step]
+    : undefined;
 }
 
 /** A student who has already started may finish even after the exercise is closed. */

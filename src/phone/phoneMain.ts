@@ -53,21 +53,21 @@ let clock: ReturnType<typeof setInterval> | undefined;
 
 const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
 
-const askRun = connectToRunWorker((response) => {
+const sendToWorker = connectToRunWorker((response) => {
   player = { ...player, played: response.played };
   changeCustomer(applyWorkerResponse(customer, response));
 });
 
-function askWorker(): void {
-  const wish = buildWorkerRequest(customer);
-  askRun(wish && { ...wish, turn: buildExerciseRequest(player) });
+function requestScreen(): void {
+  const request = buildWorkerRequest(customer);
+  sendToWorker(request && { ...request, turn: buildExerciseRequest(player) });
 }
 
 /** Renders the screen with the highest priority: not admitted, then a question, then an exercise, then the shop. */
 function draw(): void {
-  const isFree = !voter.question && (voter.line === "open" || voter.line === "lost");
-  const exercise = isFree && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
-  const screen = isFree && !exercise && customer.shop && customer.run ? customer.sight?.screen : undefined;
+  const isIdle = !voter.question && (voter.line === "open" || voter.line === "lost");
+  const exercise = isIdle && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
+  const screen = isIdle && !exercise && customer.shop && customer.run ? customer.sight?.screen : undefined;
   requireElement("voter").hidden = screen !== undefined || exercise !== null;
   requireElement("shop").hidden = screen === undefined;
   requireElement("turn").hidden = exercise === null;
@@ -95,7 +95,7 @@ function draw(): void {
 
 function changeCustomer(nextState: CustomerState): void {
   customer = nextState;
-  askWorker();
+  requestScreen();
   draw();
   void sendCheck();
   void sendOrder();
@@ -127,7 +127,7 @@ function changePlayer(nextState: ExerciseState): void {
       clock = setInterval(() => document.hidden || changePlayer(advanceExercise(player)), EXERCISE_STEP_MS);
   }
   player = nextState;
-  askWorker();
+  requestScreen();
   draw();
   void submitExercise();
 }

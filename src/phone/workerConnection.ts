@@ -27,7 +27,7 @@ export function connectToRunWorker(
   let newest: PhoneWorkerRequest | undefined;
   let lastRequestJson = "";
   let isBusy = false;
-  let isBegun = false;
+  let hasStarted = false;
   const sendNewestRequest = () => {
     if (worker === undefined || isBusy || newest === undefined || JSON.stringify(newest) === lastRequestJson) return;
     [lastRequestJson, isBusy] = [JSON.stringify(newest), true];
@@ -50,8 +50,8 @@ export function connectToRunWorker(
     sendNewestRequest();
   };
   const begin = () => {
-    if (isBegun) return;
-    isBegun = true;
+    if (hasStarted) return;
+    hasStarted = true;
     // The model needs built-ins that shipped together with `toSorted`, in Safari 16 and Chrome 110.
     if (typeof Worker !== "function" || typeof [].toSorted !== "function") return onResponse(UNSUPPORTED_RESPONSE);
     start();

@@ -199,8 +199,8 @@ export class ClassServer {
   }
 
   #checkToken({ headers }: IncomingMessage): void {
-    const isRight = timingSafeEqual(sha256(String(headers[LECTURER_TOKEN_HEADER])), sha256(this.#settings.key));
-    if (!isRight) throw new HttpError(403, "The lecturer token is not valid for this class session.");
+    const isValid = timingSafeEqual(sha256(String(headers[LECTURER_TOKEN_HEADER])), sha256(this.#settings.key));
+    if (!isValid) throw new HttpError(403, "The lecturer token is not valid for this class session.");
   }
 
   #connectPresenter(request: IncomingMessage, response: ServerResponse): void {

@@ -41,7 +41,7 @@ export type SubmissionStatus = "taken" | "early" | "turnClosed" | "noSuchPress" 
 
 const NO_BALLOT: Ballot = { first: null, second: null };
 
-function isHere({ connections, lastSeen }: Phone, now: number): boolean {
+function isPresent({ connections, lastSeen }: Phone, now: number): boolean {
   return connections > 0 || now - lastSeen < PRESENCE_TIMEOUT_MS;
 }
 
@@ -150,8 +150,8 @@ export class ClassServerState {
       tag: phone.tag,
       number: phone.number,
       isConnected: phone.connections > 0,
-      isHere: isHere(phone, now),
-      check: this.#checkOf(phone),
+      isHere: isPresent(phone, now),
+      check: this.#currentHashCheck(phone),
       press: this.#pressOf(phone),
       ...this.#ballotOf(phone),
     }));
@@ -182,7 +182,7 @@ export class ClassServerState {
   }
 
   /** A match is valid only while the presenter stays at that hash. A failure persists until the phone reports again. */
-  #checkOf({ checked }: Phone): RunCheck | null {
+  #currentHashCheck({ checked }: Phone): RunCheck | null {
     if (checked === undefined) return null;
     return checked.check !== "same" || checked.hash === this.standsAt ? checked.check : null;
   }
@@ -199,7 +199,7 @@ export class ClassServerState {
   #admit(tag: string, now: number): Phone | "full" {
     if (this.#phones.size >= MAX_PHONES) {
       const absentPhones = [...this.#phones.values()].filter(
-        (phone) => !isHere(phone, now) || hasLeftWithoutAnswering(phone),
+        (phone) => !isPresent(phone, now) || hasLeftWithoutAnswering(phone),
       );
       const [longest] = absentPhones.sort((a, b) => a.lastSeen - b.lastSeen);
       if (longest === undefined) return "full";

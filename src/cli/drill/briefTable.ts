@@ -10,13 +10,13 @@ import { listFailureRows, type Phrase, type Side } from "../../drill/textTable.t
 import { listCellWarnings } from "../../drill/warnedResults.ts";
 import { layOutClusters, layOutCompactly } from "./tableLayout.ts";
 
-const GRAVEST_FIRST: readonly WarnedError[] = ["loss", "recovery", "answers", "agreement", "searches", "time"];
+const ERRORS_BY_SEVERITY: readonly WarnedError[] = ["loss", "recovery", "answers", "agreement", "searches", "time"];
 
 /** Stands for the number of a warning that is not printed. */
 export const OMITTED_MARK = "*";
 
 /** Recorded findings begin like this, which is too long for a cell. */
-const REAL_OPENING = /^real (servers|searches) (were )?/;
+const REAL_FINDING_PREFIX = /^real (servers|searches) (were )?/;
 
 function repeatsRecording(column: DrillColumn, warning: CellWarning): boolean {
   return warning.failures.every((id) => isConfirmed(warning, listRealFindings(column, id)));
@@ -32,7 +32,8 @@ export function listDistinctWarnings(columns: readonly DrillColumn[]): readonly 
     )
     .sort(
       (a, b) =>
-        Number(a.isMinor) - Number(b.isMinor) || GRAVEST_FIRST.indexOf(a.error) - GRAVEST_FIRST.indexOf(b.error),
+        Number(a.isMinor) - Number(b.isMinor) ||
+        ERRORS_BY_SEVERITY.indexOf(a.error) - ERRORS_BY_SEVERITY.indexOf(b.error),
     );
   return groupBy(allWarnings, ({ text }) => text).map(([firstWarning]) => firstWarning);
 }
@@ -41,11 +42,11 @@ export function listDistinctWarnings(columns: readonly DrillColumn[]): readonly 
 export function formatWarnings(warnings: readonly CellWarning[]): string {
   const server = warnings[0]?.server;
   const prefix = `In ${server}, `;
-  const isShared = warnings.length > 1 && warnings.every(({ text }) => text.startsWith(prefix));
+  const sharesPrefix = warnings.length > 1 && warnings.every(({ text }) => text.startsWith(prefix));
   const notes = warnings.map(
-    ({ text }, index) => `[${index + 1}] ${isShared ? capitalize(text.slice(prefix.length)) : text}`,
+    ({ text }, index) => `[${index + 1}] ${sharesPrefix ? capitalize(text.slice(prefix.length)) : text}`,
   );
-  return [...(isShared ? [`In ${server}:`] : []), ...notes].join(" ");
+  return [...(sharesPrefix ? [`In ${server}:`] : []), ...notes].join(" ");
 }
 
 function formatMarks(cellWarnings: readonly CellWarning[], footnotes: readonly CellWarning[]): string {
@@ -71,7 +72,10 @@ function listPhrases(
   const findings = listRealFindings(column, cell.id).filter((finding) => finding.side === side.toLowerCase());
   // "Correct" beside a recorded failure would contradict it.
   const isOverruled = side === "Searches" && searches.tone === "ok" && findings.length > 0;
-  const texts = [...(isOverruled ? [] : phrases), ...findings.map(({ text }) => text.replace(REAL_OPENING, "real: "))];
+  const texts = [
+    ...(isOverruled ? [] : phrases),
+    ...findings.map(({ text }) => text.replace(REAL_FINDING_PREFIX, "real: ")),
+  ];
   const warnings = listCellWarnings(column, cell.id).filter(
     (warning) => concernsSearches(warning) === (side === "Searches"),
   );

@@ -24,9 +24,9 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
   const { acknowledged, lost, missing, unknown, failed, skipped } = writes;
   // A sharded cluster measures recall on client searches. An unsharded one uses fixed test queries.
   const recall = answers === undefined ? report.recallAtK : { mean: reads.recall, least: reads.leastRecall };
-  const waits = latencies.answersAtClient();
-  const latencyQuantiles = quantilesOf(waits);
-  const optional = {
+  const readLatencies = latencies.answersAtClient();
+  const latencyQuantiles = quantilesOf(readLatencies);
+  const optionalMetrics = {
     // These four are for consumers of `--part` files. The summary pools the latencies of all runs instead.
     clientWriteP50: latencyMs.client.write.p50,
     clientWriteP99: latencyMs.client.write.p99,
@@ -51,9 +51,11 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     searches: reads.searches,
     stale: reads.stale,
     unavailable: report.unavailableSeconds,
-    ...Object.fromEntries(Object.entries(optional).flatMap(([key, value]) => (value === null ? [] : [[key, value]]))),
+    ...Object.fromEntries(
+      Object.entries(optionalMetrics).flatMap(([key, value]) => (value === null ? [] : [[key, value]])),
+    ),
     clientWrites: toHistogram(latencies.writesFrom(0)),
-    clientReads: toHistogram(waits),
+    clientReads: toHistogram(readLatencies),
     clientSearches: toHistogram(latencies.searchesAtClient()),
     risk: RISKS.indexOf(dataLossRisk(comparedSettingsOf(currentClusterConfig(state)), currentClusterConfig(state))),
     ...measureShards(report),
@@ -235,9 +237,9 @@ function toFigures(trials: readonly Trial[]): Figures {
 
 /** Returns a combination's figures, both overall and per seed. */
 export function buildComparedCase(name: string, trials: readonly Trial[]): ComparedCase {
-  const overallFigures = toFigures(trials);
+  const overall = toFigures(trials);
   return {
-    ...overallFigures,
+    ...overall,
     name,
     acknowledged: sumMetric(trials, "acknowledged"),
     answers: sumMetric(trials, "answers"),
@@ -245,9 +247,7 @@ export function buildComparedCase(name: string, trials: readonly Trial[]): Compa
     recovered: sumMetric(trials, "recovered"),
     stalled: sumMetric(trials, "stalledWrites") + sumMetric(trials, "stalledReads"),
     mostMissed:
-      overallFigures.missed === undefined
-        ? null
-        : maxOrZero(collectMetric(trials, "leastRecall").map((recall) => 1 - recall)),
+      overall.missed === undefined ? null : maxOrZero(collectMetric(trials, "leastRecall").map((recall) => 1 - recall)),
     risk: RISKS[maxOrZero(collectMetric(trials, "risk"))],
     seeds: trials.map((trial) => toFigures([trial])),
   };

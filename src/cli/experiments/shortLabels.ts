@@ -36,9 +36,9 @@ export function shortenOptions(combinations: readonly (readonly SweptSetting[])[
       ? key
       : lastSegment(key);
     const values = settings.map(shortenValue);
-    const isClear =
+    const areUsable =
       new Set(values).size === distinct.length && values.every(({ length }) => length <= MAX_VALUE_CHARACTERS);
-    if (isClear) return [{ key, name, values, notes: [] }];
+    if (areUsable) return [{ key, name, values, notes: [] }];
     const notes = distinct.map((text, index) => `${name} #${index + 1}: ${text}`);
     return [{ key, name, values: fullLabels.map((text) => `#${distinct.indexOf(text) + 1}`), notes }];
   });

@@ -34,7 +34,9 @@ interface StalenessSetting extends Quorums {
 
 const REPLICAS = 3;
 
-/** A mixture: a `paretoWeight` of latencies has a Pareto tail from `scale` ms, others are exponential, mean 1/`rate` ms. */
+/**
+ * A mixture: a `paretoWeight` of latencies has a Pareto tail from `scale` ms, others are exponential, mean 1/`rate` ms.
+ */
 function paretoMixture(paretoWeight: number, scale: number, shape: number, rate: number): LatencyModel {
   return {
     kind: "mixture",
@@ -45,12 +47,12 @@ function paretoMixture(paretoWeight: number, scale: number, shape: number, rate:
   };
 }
 
-const solidState = paretoMixture(0.9122, 0.235, 10, 1.66);
-const disk = { write: paretoMixture(0.38, 1.05, 1.51, 0.183), others: solidState };
+const ssdLatency = paretoMixture(0.9122, 0.235, 10, 1.66);
+const disk = { write: paretoMixture(0.38, 1.05, 1.51, 0.183), others: ssdLatency };
 
 /** The latency distributions that the paper fitted to measurements. */
 export const PBS_LATENCIES = {
-  SSD: { write: solidState, others: solidState },
+  SSD: { write: ssdLatency, others: ssdLatency },
   disk,
   YMMR: { write: paretoMixture(0.939, 3, 3.35, 0.0028), others: paretoMixture(0.982, 1.5, 3.8, 0.0217) },
   WAN: { ...disk, elsewhere: millis(75) },
@@ -71,15 +73,15 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
   const { elsewhere = ZERO } = latencies;
   const pickHomeReplica = () => (elsewhere === ZERO ? 0 : nextBelow(rng, REPLICAS));
   const homes = { write: pickHomeReplica(), read: pickHomeReplica() };
-  const send = (at: Micros, latency: LatencyModel, isAway: boolean, act: Arrival["act"]) => {
+  const send = (at: Micros, latency: LatencyModel, isRemote: boolean, act: Arrival["act"]) => {
     sentCount += 1;
-    queue.push({ at: micros(at + drawLatency(rng, latency) + (isAway ? elsewhere : 0)), sent: sentCount, act });
+    queue.push({ at: micros(at + drawLatency(rng, latency) + (isRemote ? elsewhere : 0)), sent: sentCount, act });
   };
   /**
    * Asks every replica. `onAsked` is called when the message reaches a replica, and `onAnswered` once `quorum` answers
    * have arrived, with the replicas that gave them.
    */
-  const askAll = (
+  const sendToAll = (
     at: Micros,
     kind: "write" | "read",
     quorum: number,
@@ -88,10 +90,10 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
   ) => {
     const respondedReplicas: number[] = [];
     for (let replica = 0; replica < REPLICAS; replica += 1) {
-      const isAway = replica !== homes[kind];
-      send(at, kind === "write" ? latencies.write : latencies.others, isAway, (arrivedAt) => {
+      const isRemote = replica !== homes[kind];
+      send(at, kind === "write" ? latencies.write : latencies.others, isRemote, (arrivedAt) => {
         onAsked(replica, arrivedAt);
-        send(arrivedAt, latencies.others, isAway, (repliedAt) => {
+        send(arrivedAt, latencies.others, isRemote, (repliedAt) => {
           respondedReplicas.push(replica);
           if (respondedReplicas.length === quorum) onAnswered([...respondedReplicas], repliedAt);
         });
@@ -110,9 +112,9 @@ export function runStalenessTrial({ latencies, writeQuorum, readQuorum }: Stalen
   };
   const took = { write: ZERO, read: ZERO };
   let readFrom: readonly number[] = [];
-  askAll(ZERO, "write", writeQuorum, onWrite, (_, acknowledged) => {
+  sendToAll(ZERO, "write", writeQuorum, onWrite, (_, acknowledged) => {
     took.write = acknowledged;
-    askAll(acknowledged, "read", readQuorum, onRead, (replicas, at) => {
+    sendToAll(acknowledged, "read", readQuorum, onRead, (replicas, at) => {
       took.read = micros(at - acknowledged);
       readFrom = replicas;
     });

@@ -224,7 +224,7 @@ class Reader {
     return { kind: "atom", text, line };
   }
 
-  /** The value that follows the prefix `prefix`, such as a tag. */
+  /** The value that follows `prefix`, such as a tag. */
   #readAfter(prefix: string, depth: number): Edn {
     if (depth > MAX_DEPTH) throw this.#fail(`values are nested more than ${MAX_DEPTH} levels deep`);
     for (let token = this.#nextToken(); token !== undefined; token = this.#nextToken()) {

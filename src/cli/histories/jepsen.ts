@@ -140,8 +140,8 @@ function createRegisterResolver(
     const pair = usesKeyPairs ? asPair(value) : undefined;
     const registerKey = usesKeyPairs ? pair && formatEdn(pair[0]) : operation.key;
     // A completion may omit the register, and a failure may carry its reason instead of the pair.
-    const mayLack = usesKeyPairs ? type === "fail" || type === "info" : type !== "invoke";
-    const key = registerKey ?? (mayLack ? keyByProcess.get(process) : undefined);
+    const mayLackKey = usesKeyPairs ? type === "fail" || type === "info" : type !== "invoke";
+    const key = registerKey ?? (mayLackKey ? keyByProcess.get(process) : undefined);
     if (key === undefined) {
       const message = usesKeyPairs
         ? `${spell("value")} must be a [key value] pair`

@@ -27,10 +27,10 @@ function listAffected<Value>(
 function describeFailures({ clients, shards = {} }: Report, kind: RequestKind): string {
   const { noun, outage } = REQUEST_TERMS[kind];
   const failed = `${formatCount(countUnsuccessful(clients[kind]))} of ${countOfNoun(clients[kind].requests, noun, kind)}`;
-  const someClients = listAffected(clients.byClient, (client) => countUnsuccessful(client[kind]));
-  const someShards = listAffected(shards, (shard) => countUnsuccessful(shard.clients[kind]));
-  const clientsText = someClients === undefined ? "" : ` for ${listAtMost(someClients)}`;
-  const shardsText = someShards === undefined ? "" : ` in ${listWithNoun("shard", someShards)}`;
+  const affectedClients = listAffected(clients.byClient, (client) => countUnsuccessful(client[kind]));
+  const affectedShards = listAffected(shards, (shard) => countUnsuccessful(shard.clients[kind]));
+  const clientsText = affectedClients === undefined ? "" : ` for ${listAtMost(affectedClients)}`;
+  const shardsText = affectedShards === undefined ? "" : ` in ${listWithNoun("shard", affectedShards)}`;
   return `${failed} did not succeed${clientsText}${shardsText}. The longest ${noun} outage was ${seconds(clients[outage])}.`;
 }
 

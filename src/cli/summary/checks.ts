@@ -19,7 +19,7 @@ function runsWhere(reports: readonly Report[], name: string, test: VerdictTest):
 }
 
 /** Names the runs in which something failed, and the seed that the details come from. Empty for a single run. */
-function inRuns(failed: readonly Report[], reports: readonly Report[]): string {
+function describeRuns(failed: readonly Report[], reports: readonly Report[]): string {
   if (reports.length === 1) return "";
   return ` ${describeSeeds(failed, reports)}${failed.length > 1 ? `, for example seed ${failed[0]?.seed}` : ""}`;
 }
@@ -41,7 +41,7 @@ function findFailures(reports: readonly Report[], expected: readonly string[], t
   });
 }
 
-function atTime({ at }: VerdictReport): string {
+function describeTime({ at }: VerdictReport): string {
   return at === null ? "" : ` at ${formatQuantity.s(at)}`;
 }
 
@@ -50,7 +50,10 @@ function describeAnomalies(anomalies: readonly Failure[], runs: number): readonl
   return [...new Set(anomalies.map(({ first }) => first.withdrawnBy))].map((cause) => {
     const names = anomalies
       .filter(({ first }) => first.withdrawnBy === cause)
-      .map(({ label, failed, first }) => label + (runs === 1 ? atTime(first) : ` in ${failed.length} of ${runs} runs`));
+      .map(
+        ({ label, failed, first }) =>
+          label + (runs === 1 ? describeTime(first) : ` in ${failed.length} of ${runs} runs`),
+      );
     return `Did not hold: ${names.join(", ")}. Not guaranteed here (${cause}).`;
   });
 }
@@ -60,14 +63,14 @@ function describeIntact(reports: readonly Report[]): readonly string[] {
   const holdsInEveryRun = (name: string, test: VerdictTest): boolean =>
     runsWhere(reports, name, test).length === reports.length;
   const intact = Object.keys(reports[0]?.verdicts ?? {}).filter((name) => holdsInEveryRun(name, ({ holds }) => holds));
-  const gapOf = (name: string): string | undefined =>
+  const whyUntested = (name: string): string | undefined =>
     mergeUntested(
       reports.flatMap(({ verdicts }) => verdicts[name] ?? []),
       (run) => (reports.length === 1 ? undefined : `seed ${reports[run]?.seed}`),
     )?.reason;
-  const testedNames = intact.filter((name) => gapOf(name) === undefined);
+  const testedNames = intact.filter((name) => whyUntested(name) === undefined);
   const guaranteedNames = testedNames.filter((name) => holdsInEveryRun(name, ({ promised }) => promised));
-  const labelUntested = (name: string): string => `Untested (${gapOf(name)})`;
+  const labelUntested = (name: string): string => `Untested (${whyUntested(name)})`;
   const untestedGroups = groupBy(
     intact.filter((name) => !testedNames.includes(name)),
     labelUntested,
@@ -91,7 +94,7 @@ function describeMissingFailures(reports: readonly Report[], expected: readonly 
 function describeRequirement(reports: readonly Report[], requirement: Requirement): string {
   const failed = reports.filter((report) => describeUnmetRequirement(report, requirement) !== undefined);
   if (failed[0] !== undefined)
-    return `NOT MET${inRuns(failed, reports)}: ${describeUnmetRequirement(failed[0], requirement)}`;
+    return `NOT MET${describeRuns(failed, reports)}: ${describeUnmetRequirement(failed[0], requirement)}`;
   if ("verdict" in requirement) return `Met: ${requirement.verdict}`;
   return `Met: ${requirement.figure} is ${describeLimits(requirement)}`;
 }
@@ -99,7 +102,8 @@ function describeRequirement(reports: readonly Report[], requirement: Requiremen
 /** Guarantees, anomalies that the settings allow, and the scenario's own requirements. */
 export function summarizeChecks(reports: readonly Report[], { expect, require }: Scenario): readonly LabelledText[] {
   const violations = findFailures(reports, expect, isViolation).map(
-    ({ label, failed, first }) => `VIOLATED: ${label}${inRuns(failed, reports)}${atTime(first)}: ${first.message}`,
+    ({ label, failed, first }) =>
+      `VIOLATED: ${label}${describeRuns(failed, reports)}${describeTime(first)}: ${first.message}`,
   );
   return [
     ["Guarantees", [...violations, ...describeMissingFailures(reports, expect), ...describeIntact(reports)]],

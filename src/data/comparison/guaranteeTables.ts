@@ -99,15 +99,15 @@ const REGIONAL = {
   ],
   leaderless: { ...DEFAULT_LEADERLESS, quorumOf: "region" },
 } as const satisfies ClusterConfig;
-const REGIONAL_REPAIRING = { ...REGIONAL.leaderless, readRepair: "blocking" } as const;
+const REGIONAL_WITH_READ_REPAIR = { ...REGIONAL.leaderless, readRepair: "blocking" } as const;
 
 const regional: readonly Column[] = [
   { name: "W + R at most the region's N", cluster: { ...REGIONAL, readQuorum: 1 } },
   { name: "W + R above the region's N", cluster: REGIONAL },
-  { name: "and blocking repair", cluster: { ...REGIONAL, leaderless: REGIONAL_REPAIRING } },
+  { name: "and blocking repair", cluster: { ...REGIONAL, leaderless: REGIONAL_WITH_READ_REPAIR } },
   {
     name: "and a wrong clock, with or without read before writing",
-    cluster: { ...REGIONAL, leaderless: { ...REGIONAL_REPAIRING, askBeforeWriting: true } },
+    cluster: { ...REGIONAL, leaderless: { ...REGIONAL_WITH_READ_REPAIR, askBeforeWriting: true } },
     wrongClock: true,
   },
 ];

@@ -59,7 +59,7 @@ function fillTemplate(wording: SettingTemplate, replicaCount: number): Equivalen
 }
 
 const NO_IN_SYNC_SET: SettingTemplate = { none: "This database has no in-sync set that shrinks when a replica fails." };
-const PLACE_BY_HAND: SettingTemplate = { how: "Place the replicas in the different zones or regions yourself." };
+const MANUAL_PLACEMENT: SettingTemplate = { how: "Place the replicas in the different zones or regions yourself." };
 
 function selectFailover({ controller }: Database, cluster: ClusterConfig): Record<string, SettingTemplate> {
   if (controller === undefined) return hasController(cluster) ? { Failover: NO_IN_SYNC_SET } : {};
@@ -83,8 +83,8 @@ function listAdvice(database: Database, { cluster, shards }: MappedConfig): read
       policy === "quorum"
         ? selectTemplate(regionalTemplates?.read ?? database.read.quorum, readQuorum, groups)
         : database.read[policy],
-    Regions: regions.length === 0 ? undefined : (database.regions ?? PLACE_BY_HAND),
-    Zones: shards?.zones && (database.zones ?? PLACE_BY_HAND),
+    Regions: regions.length === 0 ? undefined : (database.regions ?? MANUAL_PLACEMENT),
+    Zones: shards?.zones && (database.zones ?? MANUAL_PLACEMENT),
     ...selectFailover(database, cluster),
   }).flatMap(([name, wording]): NamedSetting[] =>
     wording === undefined ? [] : [[name, fillTemplate(wording, name === "Read" ? readQuorum : requiredCopies)]],
@@ -114,7 +114,10 @@ function translateGroup(
   return { kind: "setting", text: printValues(group, values), note: notes.flat().join(" ") };
 }
 
-/** The rows that apply to a run, for display. `enteredValues` has the settings from which the run's options were derived. */
+/**
+ * The rows that apply to a run, for display. `enteredValues` has the settings from which the run's options were
+ * derived.
+ */
 export function listSettings(
   database: Database,
   config: MappedConfig,

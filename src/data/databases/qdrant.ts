@@ -32,7 +32,7 @@ const REFUSED_WRITES = {
   source: UPDATE_SOURCE,
 } as const;
 
-const EMPTIED_NODE = {
+const WIPED_NODE_CASE = {
   failures: ["disk-loss"],
   server: SERVER,
   text: `In ${SERVER}, you must replace an emptied node: it exits or, as pod 0, starts a new cluster.`,
@@ -116,10 +116,10 @@ const CELL_WARNINGS: readonly WarningRule[] = [
     error: "agreement",
     text: `In ${SERVER}, the copies of a shard can still differ after a rolling restart that waits only for readiness.`,
   },
-  { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
-  { ...EMPTIED_NODE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
+  { ...WIPED_NODE_CASE, when: (_, { cluster }) => cluster.replicaCount > 1, error: "agreement" },
+  { ...WIPED_NODE_CASE, when: (_, { cluster }) => cluster.replicaCount === 1, error: "recovery" },
   {
-    ...EMPTIED_NODE,
+    ...WIPED_NODE_CASE,
     when: needsEveryReplica,
     error: "recovery",
     text: `In ${SERVER}, writes that need every replica fail until you replace the emptied node.`,

@@ -101,9 +101,9 @@ export function needsMuchMemory(rows: number, dimension: number, replicas: numbe
 
 /** A sentence about the memory that the vectors need on this many replicas; empty when that is little. */
 export function describeMemoryUse({ rows, dimension }: ImportedDataset, replicas: number, index?: IndexSize): string {
-  const isNothing =
+  const isNegligible =
     !needsMuchMemory(rows, dimension, replicas) &&
     estimateIndexBytes(rows, dimension, replicas, index) <= INDEX_WARNING_BYTES;
-  if (isNothing) return "";
+  if (isNegligible) return "";
   return ` This many vectors will need about ${formatFileSize(estimateMemoryBytes(rows, dimension, replicas, index))} of memory.`;
 }

@@ -95,9 +95,9 @@ export function catalogueTexts(): readonly ProductPayload[] {
 
 /** For each department, the name of each product's drawing by the product's name. Drawings are no part of a run. */
 export function productPictures(): ReadonlyMap<string, ReadonlyMap<string, string>> {
-  const picturesIn = (section: CatalogueSection) =>
+  const imagesByName = (section: CatalogueSection) =>
     new Map(readSection(section).map(({ payload, picture }) => [payload.name, picture]));
-  return new Map(catalogue.map((section) => [section.category, picturesIn(section)]));
+  return new Map(catalogue.map((section) => [section.category, imagesByName(section)]));
 }
 
 /** A product, with the improvement that its next edition advertises and the name of its drawing. */
@@ -118,8 +118,8 @@ function readProduct(line: string, category: string): Product {
   const [name, description, price, improvement, picture, ...extraFields] = line.split(" | ");
   const hasAllFields =
     name !== undefined && description !== undefined && price !== undefined && improvement !== undefined;
-  const endsRight = picture !== undefined && extraFields.length === 0;
-  assert(hasAllFields && endsRight && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
+  const endsWithImage = picture !== undefined && extraFields.length === 0;
+  assert(hasAllFields && endsWithImage && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
   const priceCents = Number(price.replace(".", ""));
   return { payload: { kind: "product", name, description, category, priceCents }, improvement, picture };
 }

@@ -105,7 +105,7 @@ import writeMeetsRead from "./write-meets-read.json" with { type: "json" };
  * Lesson files by name. Each has a follow-up, named `again/NAME` and offered through the `another` option, that asks
  * the same question about a different cluster.
  */
-type LessonFiles = Readonly<Record<string, readonly [chapter: unknown, secondRun: unknown]>>;
+type LessonFiles = Readonly<Record<string, readonly [lesson: unknown, secondRun: unknown]>>;
 
 const files: LessonFiles = {
   "one-write": [oneWrite, oneWriteAgain],

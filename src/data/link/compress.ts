@@ -36,7 +36,9 @@ export function compressText(text: string): Uint8Array {
   return deflateSync(new TextEncoder().encode(text), { level: 9, mem: 8, dictionary });
 }
 
-/** The text in compressed bytes; "oversized" when it is longer than `maxBytes` bytes, undefined when they are damaged. */
+/**
+ * The text in compressed bytes; "oversized" when it is longer than `maxBytes` bytes, undefined when they are damaged.
+ */
 export function decompressText(bytes: Uint8Array, maxBytes: number): string | "oversized" | undefined {
   const portions: Uint8Array[] = [];
   let length = 0;

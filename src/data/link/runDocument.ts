@@ -114,9 +114,14 @@ function configText(inputs: RunInputs): string {
 }
 
 function commonPrefixLength(a: RunInputs, b: RunInputs): number {
-  const [leftActions, right] = [commandsToActions(a.commands, a.config), commandsToActions(b.commands, b.config)];
-  const differs = leftActions.findIndex((action, index) => JSON.stringify(action) !== JSON.stringify(right[index]));
-  return differs < 0 ? leftActions.length : differs;
+  const [leftActions, rightActions] = [
+    commandsToActions(a.commands, a.config),
+    commandsToActions(b.commands, b.config),
+  ];
+  const mismatch = leftActions.findIndex(
+    (action, index) => JSON.stringify(action) !== JSON.stringify(rightActions[index]),
+  );
+  return mismatch < 0 ? leftActions.length : mismatch;
 }
 
 function branchDocument({ name, inputs, at, modeSwitch }: SavedBranch, openInputs: RunInputs): BranchDocument {

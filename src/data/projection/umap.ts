@@ -44,9 +44,9 @@ export function* projectTo2d(
   return Float64Array.from(layout.getEmbedding().flat());
 }
 
-/** How many true neighbours to look for among the `NEAR_ON_PLANE` nearest points on the map. */
+/** How many true neighbours to look for among the `PLANE_NEIGHBOURS` nearest points on the map. */
 const TRUE_NEIGHBOURS = 5;
-const NEAR_ON_PLANE = 10;
+const PLANE_NEIGHBOURS = 10;
 const MAX_SAMPLED_ROWS = 400;
 
 /** The `count` rows with the highest `nearness` to `row`, without `row` itself. */
@@ -88,7 +88,7 @@ export function measureNeighbourPreservation(
       }
       return sum;
     });
-    const planeNeighbours = findNearest(row, count, NEAR_ON_PLANE, (otherRow) => {
+    const planeNeighbours = findNearest(row, count, PLANE_NEIGHBOURS, (otherRow) => {
       const x = (coordinates[2 * row] ?? 0) - (coordinates[2 * otherRow] ?? 0);
       const y = (coordinates[2 * row + 1] ?? 0) - (coordinates[2 * otherRow + 1] ?? 0);
       return -(x * x + y * y);

@@ -87,7 +87,7 @@ function shortenText(text: string): string {
 const BEFORE_LIST = /^(?:<?[A-Za-z_][\w.]*(?:: [^[]{0,80})?\(\s*(?:'\w'\s*,\s*)?|Float\d+(?:Array\(\d+\) )?|ARRAY|'?)$/;
 const AFTER_LIST = /^(?:\s*(?:,[^[]{0,200})?\)>?|'?(?:::[\w.()]+)?)$/;
 /** Matches a number inside a call, such as `np.float32(0.5)`. The limit keeps the search fast in long texts. */
-const CALLED_NUMBER = /\b[A-Za-z_][\w.]{0,60}\(([^()]*)\)/g;
+const NUMBER_IN_CALL = /\b[A-Za-z_][\w.]{0,60}\(([^()]*)\)/g;
 /** Maximum number of nested brackets around a vector: some programs return a list of lists even for one text. */
 const MAX_BRACKET_DEPTH = 3;
 const PAIRS: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" };
@@ -101,7 +101,7 @@ function stripWrappers(text: string) {
   if (isWrapped) listText = listText.slice(start, end);
   // R writes a list as c(0.5, 1), and a call may hold a tuple.
   else listText = listText.replace(/^c(?=\()|^[A-Za-z_][\w.]{0,60}(?=\(\()/, "");
-  if (listText.includes("(")) listText = listText.replace(CALLED_NUMBER, "$1");
+  if (listText.includes("(")) listText = listText.replace(NUMBER_IN_CALL, "$1");
   let depth = 0;
   while (depth < MAX_BRACKET_DEPTH && listText.length > 1 && PAIRS[listText.charAt(0)] === listText.at(-1)) {
     listText = listText.slice(1, -1).trim();
@@ -111,7 +111,7 @@ function stripWrappers(text: string) {
 }
 
 /** The elements of a list; undefined if different separators are mixed. */
-function entriesIn(listText: string): readonly string[] | undefined {
+function splitList(listText: string): readonly string[] | undefined {
   if (listText === "") return [];
   const separator = [";", "|", ","].find((candidate) => listText.includes(candidate));
   if (separator === undefined) return listText.split(/\s+/);
@@ -139,23 +139,23 @@ const TRUNCATED_LIST = /^\s*"?\[\s*[-+]?[\d.]+(?:e[-+]?\d+)?[\s,;][^\]]*$/i;
 /** The numbers of a vector in a text, or the reason why the text has no vector. */
 export function parseNumberList(text: string): readonly number[] | string {
   const { inside, bracketed } = stripWrappers(text);
-  const notList = `${quoteCell(text)} is not a list of numbers`;
+  const notListMessage = `${quoteCell(text)} is not a list of numbers`;
   if (!bracketed && !/^[-+.\d]/.test(inside)) {
-    if (!TRUNCATED_LIST.test(text)) return notList;
+    if (!TRUNCATED_LIST.test(text)) return notListMessage;
     return `the list in ${quoteCell(text)} has no closing bracket: Excel truncates cells after 32,767 characters`;
   }
   if (inside.includes("...")) {
     return `the list was shortened to "..." by the program that wrote it, so numbers are missing. Export the full array, for example with numpy.save`;
   }
-  const parts = entriesIn(inside);
+  const parts = splitList(inside);
   if (parts === undefined) return `${quoteCell(text)} mixes different separators between its numbers`;
   const numberTexts = parts[0]?.includes(":") === true ? keyedNumbers(parts) : parts;
-  if (numberTexts === undefined) return notList;
+  if (numberTexts === undefined) return notListMessage;
   const values: number[] = [];
   for (const part of numberTexts) {
     const value =
       parseCellNumber(part) ?? (isMissing(part) ? Number.NaN : parseCellNumber(part.replace(/^(["'])(.*)\1$/, "$2")));
-    if (value === undefined || part === "") return bracketed ? `${quoteCell(part)} is not a number` : notList;
+    if (value === undefined || part === "") return bracketed ? `${quoteCell(part)} is not a number` : notListMessage;
     values.push(value);
   }
   return values;

@@ -41,7 +41,9 @@ import { rejectFile, type VectorReadOptions } from "./vectorTable.ts";
 /** Number of rows from which a rule may conclude that a kind of value never occurs in a column. */
 const MIN_EVIDENCE_ROWS = 8;
 
-/** True if `requestedName` is the whole name of a column, or its end: `id` finds `payload.id`. Capitals do not matter. */
+/**
+ * True if `requestedName` is the whole name of a column, or its end: `id` finds `payload.id`. Capitals do not matter.
+ */
 function matchesNameSuffix(name: string | undefined, requestedName: string, path: readonly string[] = []): boolean {
   return `.${[...path, name].filter(Boolean).join(".")}`.toLowerCase().endsWith(`.${requestedName.toLowerCase()}`);
 }
@@ -87,9 +89,9 @@ export function columnNamed(
 }
 
 export function rejectUnknownColumn(option: string, requestedName: string, surveys: readonly SheetSurvey[]): never {
-  const namesIn = ({ sheet, columns }: SheetSurvey) =>
+  const listColumnNames = ({ sheet, columns }: SheetSurvey) =>
     columns.map((column) => formatColumnRange([column]) || sheet.path?.join("."));
-  const columns = [...new Set(surveys.flatMap(namesIn))].filter((name) => name !== undefined);
+  const columns = [...new Set(surveys.flatMap(listColumnNames))].filter((name) => name !== undefined);
   rejectFile(
     `--${option} ${quoteCell(requestedName)} matches no column. The columns are ${formatColumnNames(columns)}.`,
     {
@@ -181,8 +183,8 @@ function judgeFirstColumn(survey: SheetSurvey, firstColumn: SheetColumn): IdAnsw
 /** Tries in order: the format's own keys, a standard id name, the first column, an id-like name, and a counter. */
 export function guessIdColumn(survey: SheetSurvey): IdChoice {
   const { keys } = survey.sheet;
-  const ofFormat = keys && { id: survey.columns[keys.column], mostRepeats: keys.mostRepeats };
-  if (ofFormat && !keys.counts) return ofFormat;
+  const formatIdChoice = keys && { id: survey.columns[keys.column], mostRepeats: keys.mostRepeats };
+  if (formatIdChoice && !keys.counts) return formatIdChoice;
   const numbers = numberColumns(survey);
   const group = new Set(findMainColumnGroup(numbers));
   const freeColumns = survey.columns.filter(
@@ -205,13 +207,13 @@ export function guessIdColumn(survey: SheetSurvey): IdChoice {
   const namedColumns = freeColumns.filter(
     (column) => isIdName(column.name ?? "-") && !isCounter(column) && profileColumn(column.cells).whole,
   );
-  const own = answer === "yes" ? firstColumn : undefined;
-  const id = (own && !isCounter(own) ? own : namedColumns.find(isDistinct)) ?? own;
+  const firstAsId = answer === "yes" ? firstColumn : undefined;
+  const id = (firstAsId && !isCounter(firstAsId) ? firstAsId : namedColumns.find(isDistinct)) ?? firstAsId;
   if (id !== undefined) return { id, mostRepeats: STRICT_DUPLICATE_SHARE };
   if (firstColumn && answer === "unsure")
-    return ofFormat ?? { note: `${describeColumn(firstColumn)} was read as part of the vector, not as the ids.` };
+    return formatIdChoice ?? { note: `${describeColumn(firstColumn)} was read as part of the vector, not as the ids.` };
   const rejected = namedColumns.find((column) => !isTerm(column));
-  return { ...(ofFormat ?? { note: rejected && describeDuplicateIds(describeColumn(rejected)) }), rejected };
+  return { ...(formatIdChoice ?? { note: rejected && describeDuplicateIds(describeColumn(rejected)) }), rejected };
 }
 
 /** Matches cells that make poor labels: no letters, a hash or a timestamp. */
@@ -222,21 +224,21 @@ export const NO_TEXT = /^\P{L}*$|^[\da-fTZ:.+ -]{16,}$/u;
  * distinct values. A second id column is the last resort, and only if the ids are not text.
  */
 function textColumn(freeColumns: readonly SheetColumn[], { id, rejected }: IdChoice): SheetColumn | undefined {
-  const differentIn = ({ cells }: SheetColumn) =>
+  const distinctLabels = ({ cells }: SheetColumn) =>
     [...new Set(cells.map(cellLabel))].filter((cell) => cell !== undefined);
-  const varies = (column: SheetColumn) => differentIn(column).length > 1 || column.cells.length === 1;
-  const wordsIn = (column: SheetColumn) => differentIn(column).filter((cell) => !NO_TEXT.test(cell)).length;
+  const varies = (column: SheetColumn) => distinctLabels(column).length > 1 || column.cells.length === 1;
+  const countLabels = (column: SheetColumn) => distinctLabels(column).filter((cell) => !NO_TEXT.test(cell)).length;
   const namedColumns = freeColumns
     .filter(({ name }) => textNameRank(name) >= 0)
     .toSorted((a, b) => textNameRank(a.name) - textNameRank(b.name));
   const texts = freeColumns
     .filter((column) => column.kind === "text" && varies(column))
-    .toSorted((a, b) => wordsIn(b) - wordsIn(a));
-  const own = texts.find(({ name = "-" }) => !isIdName(name));
+    .toSorted((a, b) => countLabels(b) - countLabels(a));
+  const firstAsId = texts.find(({ name = "-" }) => !isIdName(name));
   const bestColumn = namedColumns.find(
-    (column) => varies(column) && differentIn(column).length * 3 >= (own ? wordsIn(own) : 0),
+    (column) => varies(column) && distinctLabels(column).length * 3 >= (firstAsId ? countLabels(firstAsId) : 0),
   );
-  return bestColumn ?? own ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? namedColumns[0];
+  return bestColumn ?? firstAsId ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? namedColumns[0];
 }
 
 /** True if all values of a column are hexadecimal and equally long, as hashes and UUIDs are. */
@@ -284,10 +286,10 @@ function vectorNotes({ survey, vector }: VectorCandidate, id: SheetColumn | unde
 function rejectNoVectors({ sheet, columns }: SheetSurvey): never {
   const filledColumns = columns.filter(({ kind }) => kind !== "empty");
   if (filledColumns.length === 0) rejectFile("No vectors were found: the file has no values.");
-  const isLike = ({ rank, name, kind, cells }: SheetColumn) =>
+  const looksLikeVector = ({ rank, name, kind, cells }: SheetColumn) =>
     (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(cellLabel(cells.at(-1)) ?? "");
   const { name, cells = [] } =
-    filledColumns.find(isLike) ?? filledColumns.find(({ kind }) => !isNumeric(kind)) ?? filledColumns[0] ?? {};
+    filledColumns.find(looksLikeVector) ?? filledColumns.find(({ kind }) => !isNumeric(kind)) ?? filledColumns[0] ?? {};
   const example = `cells such as ${describeCell(cells.findLast(Boolean))}${name ? ` in ${quoteCell(name)}` : ""}`;
   const problemDetails = sheet.header && { columns: sheet.header };
   const hint =
@@ -330,10 +332,11 @@ export function decideColumns(allSurveys: readonly SheetSurvey[], choices: Vecto
   const { survey } = chosenVector;
   const vector = orderVectorColumns(chosenVector, requested.length === 0);
   const idChoice = ids.get(survey) ?? {};
-  const isGiven = idChoice.id !== undefined && idChoice.mostRepeats === undefined;
-  if (idColumn !== undefined && !isGiven && !queries) rejectUnknownColumn("id-column", idColumn, [survey]);
+  const isIdRequested = idChoice.id !== undefined && idChoice.mostRepeats === undefined;
+  if (idColumn !== undefined && !isIdRequested && !queries) rejectUnknownColumn("id-column", idColumn, [survey]);
   const isInVector = idChoice.id !== undefined && vector.includes(idChoice.id);
-  if (isInVector && isGiven && !queries) rejectFile(`Column ${idColumn} cannot be the id and part of the vector.`);
+  if (isInVector && isIdRequested && !queries)
+    rejectFile(`Column ${idColumn} cannot be the id and part of the vector.`);
   const choice = isInVector || numeric.length > 0 ? {} : idChoice;
   const { id, mostRepeats, note }: IdChoice = choice;
   const usedColumns = new Set([id, ...vector, survey.sheet.fields && survey.columns[survey.sheet.keys?.column ?? -1]]);

@@ -57,7 +57,7 @@ function firstTexts(bytes: Uint8Array, style: CsvDialect, from: TextLine): reado
   return texts;
 }
 
-function digitsIn(cells: readonly string[]): number {
+function countDigits(cells: readonly string[]): number {
   return cells.join().replace(/\D+/g, "").length;
 }
 
@@ -65,8 +65,9 @@ function digitsIn(cells: readonly string[]): number {
 type KindOf = (cell: string) => CellKind;
 
 /**
- * Splits the first records in one style. `digits` counts the digits in numbers and lists, and `plainDigits` those in numbers
- * alone. `evenRowShare` is the fraction of records with the usual number of cells: several, or a single list in brackets.
+ * Splits the first records in one style. `digits` counts the digits in numbers and lists, and `plainDigits` those in
+ * numbers alone. `evenRowShare` is the fraction of records with the usual number of cells: several, or a single list in
+ * brackets.
  */
 function scoreDialect(bytes: Uint8Array, style: CsvDialect, from: TextLine, kindOf: KindOf) {
   const rows = firstTexts(bytes, style, from).map(createCellSplitter(style));
@@ -76,7 +77,7 @@ function scoreDialect(bytes: Uint8Array, style: CsvDialect, from: TextLine, kind
   const [lists = [], bareLists = []] = ["list", "bare"].map((kind) =>
     otherCells.filter((cell) => kindOf(cell) === kind),
   );
-  const plainDigits = digitsIn(rows.flat().filter(isPlain));
+  const plainDigits = countDigits(rows.flat().filter(isPlain));
   const evenRowShare =
     width > 1 || lists.length * 2 >= rows.length ? rows.filter((row) => row.length === width).length / rows.length : 0;
   return {
@@ -84,7 +85,7 @@ function scoreDialect(bytes: Uint8Array, style: CsvDialect, from: TextLine, kind
     plain: plainDigits,
     share: evenRowShare,
     hasLists: width > 1 && lists.length * 2 >= rows.length,
-    digits: plainDigits + digitsIn([...lists, ...bareLists]),
+    digits: plainDigits + countDigits([...lists, ...bareLists]),
   };
 }
 
@@ -103,7 +104,7 @@ function quotesBetweenBlanks(lines: readonly string[]): boolean {
   return laterLines.length > 0 && laterLines.every((line) => QUOTED_FIRST.test(line) || ALL_QUOTED.test(firstLine));
 }
 
-function styleFor(separator: string, bytes: Uint8Array, from: TextLine, lines: readonly string[]): CsvDialect {
+function detectDialectFor(separator: string, bytes: Uint8Array, from: TextLine, lines: readonly string[]): CsvDialect {
   const unquotedLines = lines.map((line) => (line.includes('"') ? line.replace(/"[^"]*"/g, "") : line));
   const withLists = unquotedLines.filter((line) =>
     (line.match(BRACKETED_LIST) ?? []).some((list) => list.includes(separator)),
@@ -121,12 +122,13 @@ function styleFor(separator: string, bytes: Uint8Array, from: TextLine, lines: r
 
 /** Detects how the cells between a known separator are written. */
 export function detectQuoting(bytes: Uint8Array, from: TextLine, separator: string): CsvDialect {
-  return styleFor(separator, bytes, from, firstTexts(bytes, { separator: " ", quotes: false }, from));
+  return detectDialectFor(separator, bytes, from, firstTexts(bytes, { separator: " ", quotes: false }, from));
 }
 
 /**
- * Detects how cells are written, starting at the line `from`. `declaredSeparator` is a separator named by the file or the user. With
- * `prefersEvenSplit`, a separator wins if it splits the header and every row alike, and leaves their lists whole.
+ * Detects how cells are written, starting at the line `from`. `declaredSeparator` is a separator named by the file or
+ * the user. With `prefersEvenSplit`, a separator wins if it splits the header and every row alike, and leaves their
+ * lists whole.
  */
 export function detectCsvDialect(
   bytes: Uint8Array,
@@ -138,7 +140,7 @@ export function detectCsvDialect(
   const blanks = { separator: " ", quotes: false };
   const lines = firstTexts(bytes, blanks, from);
   const occurs = (separator: string) => lines.some((line) => line.includes(separator));
-  const style = (separator: string) => styleFor(separator, bytes, from, lines);
+  const style = (separator: string) => detectDialectFor(separator, bytes, from, lines);
   if (declaredSeparator !== undefined) return style(declaredSeparator);
   // The first record may be a header. If every line has a tab or a semicolon, that is the separator, not the blanks.
   const rows = lines.slice(lines.length > 1 ? 1 : 0);

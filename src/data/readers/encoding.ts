@@ -15,8 +15,8 @@ function encodingFromBom(bytes: Uint8Array): string | undefined {
 /** True for UTF-16 without a byte order mark: there every other byte of Latin text is zero, and no other. */
 function looksLikeUtf16(bytes: Uint8Array): boolean {
   const head = [...bytes.subarray(0, 64)];
-  const zerosFrom = (start: number) => head.filter((byte, index) => byte === 0 && index % 2 === start).length;
-  return head.length >= 4 && Math.abs(zerosFrom(0) - zerosFrom(1)) * 3 > head.length;
+  const countZeros = (start: number) => head.filter((byte, index) => byte === 0 && index % 2 === start).length;
+  return head.length >= 4 && Math.abs(countZeros(0) - countZeros(1)) * 3 > head.length;
 }
 
 /** True if the first bytes are no text: they have control characters, and are neither UTF-8 nor UTF-16. */

@@ -21,7 +21,7 @@ const HEADER_BYTES = 10;
 const HAS_EXTRA = 4;
 const HAS_NAME = 8;
 
-function nameInside(bytes: Uint8Array): string {
+function readStoredName(bytes: Uint8Array): string {
   const flags = bytes[3] ?? 0;
   if ((flags & HAS_NAME) === 0) return "";
   const start = flags & HAS_EXTRA ? 12 + (bytes[10] ?? 0) + (bytes[11] ?? 0) * 256 : HEADER_BYTES;
@@ -70,5 +70,5 @@ export function unpackGzip(name: string, bytes: Uint8Array): readonly [name: str
   const content = decompress(bytes);
   if (hasSignature(content, GZIP_SIGNATURE))
     rejectFile("The file is compressed twice. Decompress it once and try again.");
-  return [fileExtension(innerName) === "" ? nameInside(bytes) : innerName, content];
+  return [fileExtension(innerName) === "" ? readStoredName(bytes) : innerName, content];
 }

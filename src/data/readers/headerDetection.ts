@@ -123,10 +123,10 @@ function isTitle(firstRow: Row, rowsBelow: readonly Row[], width: number, isSpac
 
 /** Number of lines below the names of the columns that describe their types, as the program Orange writes them. */
 function typeLines(sample: readonly Row[]): number {
-  const isWords = (row: Row = ["0"]) => row.every((cell) => ["text", "empty"].includes(cellKind(cell)));
-  const hasTypes = isWords(sample[1]) && sample[1]?.some((cell) => /^c(?:ontinuous)?$/.test(cell));
-  const count = isWords(sample[2]) ? 2 : 1;
-  return hasTypes === true && !isWords(sample[1 + count] ?? []) ? count : 0;
+  const isTextRow = (row: Row = ["0"]) => row.every((cell) => ["text", "empty"].includes(cellKind(cell)));
+  const hasTypes = isTextRow(sample[1]) && sample[1]?.some((cell) => /^c(?:ontinuous)?$/.test(cell));
+  const count = isTextRow(sample[2]) ? 2 : 1;
+  return hasTypes === true && !isTextRow(sample[1 + count] ?? []) ? count : 0;
 }
 
 /** Finds the layout from the first records. `comment` has the cells of the last comment line above the table. */

@@ -77,10 +77,10 @@ export function detectOrientation(object: unknown): "rows" | "columns" | "unclea
   const members = [...childEntries(object, SAMPLE_ROWS)].filter(([, part]) => childCount(part) > 0);
   const numbers = members.filter(([, part]) => isNumbers(part));
   const [[, firstPart] = []] = numbers;
-  const isAlike = ([, part]: JsonMember) => shapeOf(part) === shapeOf(firstPart);
-  if (numbers.length < 2 || !numbers.every(isAlike)) return "rows";
+  const hasSameShape = ([, part]: JsonMember) => shapeOf(part) === shapeOf(firstPart);
+  if (numbers.length < 2 || !numbers.every(hasSameShape)) return "rows";
   const otherMembers = members
-    .filter((member) => !numbers.includes(member) && isAlike(member))
+    .filter((member) => !numbers.includes(member) && hasSameShape(member))
     .flatMap(([, part]) => firstCells(part));
   const prefix = countedPrefix(numbers.map(([name]) => name));
   if (!prefix && otherMembers.some((cell) => isNested(cell) || cellKind(cell) === "list")) return "rows";

@@ -32,15 +32,15 @@ interface JsonField extends SheetField {
 }
 
 /** The rows at the end of `steps`, which begin at `value` inside `row`. */
-function rowsIn(value: unknown, [step, ...laterSteps]: readonly JsonStep[], row: JsonRow): readonly JsonRow[] {
+function collectRows(value: unknown, [step, ...laterSteps]: readonly JsonStep[], row: JsonRow): readonly JsonRow[] {
   if (step === undefined) return [row];
-  if (typeof step === "string") return rowsIn(childAt(value, step), laterSteps, row);
+  if (typeof step === "string") return collectRows(childAt(value, step), laterSteps, row);
   const descend = (key: string, part: unknown) => ({ records: [...row.records, part], keys: [...row.keys, key] });
-  return [...childEntries(value)].flatMap(([key, part]) => rowsIn(part, laterSteps, descend(key, part)));
+  return [...childEntries(value)].flatMap(([key, part]) => collectRows(part, laterSteps, descend(key, part)));
 }
 
 /** Follows a path to its first list. Returns that list, the remaining steps and any sibling lists. */
-function outerList(root: unknown, { steps, rows }: JsonVectorPath) {
+function findOuterList(root: unknown, { steps, rows }: JsonVectorPath) {
   let [value, siblings] = [root, new Map<string, unknown>()];
   const path: string[] = [];
   for (const [index, step] of steps.entries()) {
@@ -102,12 +102,12 @@ function fieldsOf(
 }
 
 function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices: VectorReadOptions): Sheet {
-  const { list, isKeyed, inner, path, beside: siblings } = outerList(value, vectorPath);
+  const { list, isKeyed, inner, path, beside: siblings } = findOuterList(value, vectorPath);
   const [size, keys] = [childCount(list), isKeyed ? childKeys(list) : []];
   const rowsAt = (index: number) => {
     const key = keys[index] ?? String(index);
     const part = childAt(list, key);
-    return rowsIn(part, inner, { records: [part], keys: [key] });
+    return collectRows(part, inner, { records: [part], keys: [key] });
   };
   const firstRows: JsonRow[] = [];
   const hasList = ({ records }: JsonRow) =>
@@ -165,7 +165,7 @@ function sheetOf({ value, lines }: JsonFile, vectorPath: JsonVectorPath, choices
 }
 
 /** The action in a line of Elasticsearch's bulk format, whose fields belong to the document in the next line. */
-function actionIn(line: unknown): readonly [name: string, fields: unknown] | undefined {
+function parseBulkAction(line: unknown): readonly [name: string, fields: unknown] | undefined {
   const [[name = "", fields] = []] = childCount(line) === 1 ? childEntries(line) : [];
   const isOption = (key: string) => /^(?:_|routing|version|retry|pipeline|require)/.test(key);
   const isAction =
@@ -176,10 +176,10 @@ function actionIn(line: unknown): readonly [name: string, fields: unknown] | und
 /** Merges each Elasticsearch bulk action line with the document that follows it. */
 function mergeBulkActions(file: JsonFile): JsonFile {
   const { value: root, lines } = file;
-  if (lines === undefined || actionIn(childAt(root, "0")) === undefined) return file;
+  if (lines === undefined || parseBulkAction(childAt(root, "0")) === undefined) return file;
   const rows: { readonly row: () => unknown; readonly line: number }[] = [];
   for (let index = 0; index < lines.length; index += 1) {
-    const [name, fields] = actionIn(childAt(root, String(index))) ?? [];
+    const [name, fields] = parseBulkAction(childAt(root, String(index))) ?? [];
     if (name === "delete" || (name !== undefined && index + 1 === lines.length)) continue;
     if (name !== undefined) index += 1;
     const key = String(index);

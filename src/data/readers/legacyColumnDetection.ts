@@ -16,12 +16,12 @@ type Columns = readonly SheetColumn[];
 type Labels = Pick<ColumnDecision, "id" | "texts"> & { readonly mostRepeats?: number | undefined };
 
 const IDS = ["customid", "id", "key", "recordid", "docid", "documentid", "uuid"];
-const TEXTS_OF_4 = ["text", "title", "name", "document", "content", "description"];
-const TEXTS = [...TEXTS_OF_4, "pagecontent", "chunk", "passage", "sentence", "question", "body", "inputtext"];
-const VECTORS_OF_4 = /^\s*(?:embeddings?|vectors?|emb|vec)\s*$/i;
-const ID_NAME_OF_4 =
+const TEXT_NAMES_V4 = ["text", "title", "name", "document", "content", "description"];
+const TEXTS = [...TEXT_NAMES_V4, "pagecontent", "chunk", "passage", "sentence", "question", "body", "inputtext"];
+const VECTOR_NAME_V4 = /^\s*(?:embeddings?|vectors?|emb|vec)\s*$/i;
+const ID_NAME_V4 =
   /^(?:|unnamed: 0|index|idx|key|word|token|(?:.*[\s_.-])?(?:id|uuid|guid|key|no|nr|number|sku|code|index))$/i;
-const ID_NAME_OF_5 = /^(?:keys|words|tokens|vocab|(?:.*[\s_.-])?(?:file(?:[\s_-]?names?)?|path|url|uri))$/i;
+const ID_NAME_V5 = /^(?:keys|words|tokens|vocab|(?:.*[\s_.-])?(?:file(?:[\s_-]?names?)?|path|url|uri))$/i;
 
 /** The version whose rules choose the vector. Version 4 kept version 3's rules. */
 function rulesOf({ model = 5 }: VectorReadOptions): number {
@@ -29,7 +29,7 @@ function rulesOf({ model = 5 }: VectorReadOptions): number {
 }
 
 function wasIdName(name: string, model = 5): boolean {
-  return ID_NAME_OF_4.test(name.trim()) || /[a-z]I[dD]$/.test(name) || (model === 5 && ID_NAME_OF_5.test(name.trim()));
+  return ID_NAME_V4.test(name.trim()) || /[a-z]I[dD]$/.test(name) || (model === 5 && ID_NAME_V5.test(name.trim()));
 }
 
 function legacyNameRank(name = ""): number {
@@ -126,11 +126,13 @@ function likeliest(lists: Columns, rankOf: (column: SheetColumn) => number): She
 function tableVector(allColumns: Columns, id: SheetColumn | undefined, model: number): Columns {
   const columns = allColumns.filter((column) => column !== id);
   const isText = ({ name = "" }: SheetColumn) =>
-    model === 4 ? TEXTS_OF_4.includes(name.trim().toLowerCase()) : TEXTS.some((text) => matchesColumnName(name, text));
+    model === 4
+      ? TEXT_NAMES_V4.includes(name.trim().toLowerCase())
+      : TEXTS.some((text) => matchesColumnName(name, text));
   const lists = columns.filter(({ kind }) => kind === "list");
   const bareColumns = columns.filter((column) => column.kind === "bare" && !isText(column));
   const namedColumns = [...lists, ...bareColumns].filter(({ name = "" }) =>
-    model === 4 ? VECTORS_OF_4.test(name) : legacyNameRank(name) < 4,
+    model === 4 ? VECTOR_NAME_V4.test(name) : legacyNameRank(name) < 4,
   );
   const numericColumns = columns.filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
   const fractions = numericColumns.filter(({ kind }) => kind === "number");
@@ -189,11 +191,13 @@ function chooseTextV5(freeColumns: Columns, rows: number): Columns {
 /** The texts in Parquet by version 3. They could be the ids too, unless the column was called `idName`. */
 function chooseTypedTextV3(columns: Columns, idName: string): SheetColumn | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
-  const [namedColumn] = TEXTS_OF_4.flatMap((text) => texts.filter(({ name }) => name === text));
+  const [namedColumn] = TEXT_NAMES_V4.flatMap((text) => texts.filter(({ name }) => name === text));
   return namedColumn ?? texts.find(({ name }) => name?.toLowerCase() !== idName.toLowerCase());
 }
 
-/** Handles text tables, SQL dumps, Parquet and Arrow. `requestedColumns` holds the vector columns that the user named. */
+/**
+ * Handles text tables, SQL dumps, Parquet and Arrow. `requestedColumns` holds the vector columns that the user named.
+ */
 function chooseTableColumns(
   survey: SheetSurvey,
   requestedColumns: Columns | undefined,
@@ -239,12 +243,13 @@ function chooseTableColumns(
   const vector = requestedColumns ?? tableVector(columns, id, model);
   const usedIndexes = new Set([id, ...vector].map((column) => column?.at));
   const freeColumns = columns.filter(({ at }) => !usedIndexes.has(at));
-  const textOf4 =
+  const textColumnV4 =
     isTyped && choices.model === 3
       ? chooseTypedTextV3(columns, idColumn ?? "id")
-      : (freeColumns.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ??
+      : (freeColumns.find(({ name = "" }) => TEXT_NAMES_V4.includes(name.toLowerCase())) ??
         freeColumns.find(({ kind }) => kind === "text"));
-  const texts = model === 5 ? chooseTextV5(freeColumns, isTyped ? 8 : sheet.sample.length) : textOf4 ? [textOf4] : [];
+  const texts =
+    model === 5 ? chooseTextV5(freeColumns, isTyped ? 8 : sheet.sample.length) : textColumnV4 ? [textColumnV4] : [];
   return { ...idChoice, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
 }
 
@@ -287,13 +292,13 @@ function rankFieldsV4({ sheet }: SheetSurvey, columns: Columns, knownNames: read
   const records = [...new Set(columns.map(recordOf))];
   const rankedFields = columns.flatMap((column) => {
     const fieldName = sheet.fields?.[column.at]?.names.at(-1) ?? "";
-    const [normalized, isBeside] = [toAlphanumeric(fieldName), recordOf(column) === undefined];
+    const [normalized, isParallel] = [toAlphanumeric(fieldName), recordOf(column) === undefined];
     // Names of lists may be in the plural, and `documents` came before `titles`.
-    const preferred = isBeside && knownNames === TEXTS ? ["text", "document", ...knownNames] : knownNames;
+    const preferred = isParallel && knownNames === TEXTS ? ["text", "document", ...knownNames] : knownNames;
     const rank = preferred.findIndex(
-      (name) => fieldName === name || normalized === name || (isBeside && normalized === `${name}s`),
+      (name) => fieldName === name || normalized === name || (isParallel && normalized === `${name}s`),
     );
-    const isExact = isBeside ? normalized !== preferred[rank] : fieldName === preferred[rank];
+    const isExact = isParallel ? normalized !== preferred[rank] : fieldName === preferred[rank];
     return rank < 0 ? [] : [{ column, order: records.indexOf(recordOf(column)) * 100 + rank * 2 + Number(!isExact) }];
   });
   return rankedFields.toSorted((a, b) => a.order - b.order).map(({ column }) => column);
@@ -314,7 +319,7 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
   const { sheet } = survey;
   const { fields = [], keys } = sheet;
   const vectorPath = fields[vector[0]?.at ?? 0]?.names.slice(0, -1) ?? [];
-  const stepsAside = ({ at }: SheetColumn) => {
+  const pathDistance = ({ at }: SheetColumn) => {
     const { names = [], place } = fields[at] ?? {};
     if (place === "beside") return names.length === 1 ? -1 : 2;
     const divergenceIndex = names.slice(0, -1).findIndex((name, step) => name !== vectorPath[step]);
@@ -323,12 +328,12 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
   const isPlain = ({ cells, at }: SheetColumn) =>
     fields[at]?.place === "beside" || cells.some((cell) => cellLabel(cell) !== undefined);
   const nearby = survey.columns.filter(
-    (column) => !vector.includes(column) && isPlain(column) && stepsAside(column) < 2,
+    (column) => !vector.includes(column) && isPlain(column) && pathDistance(column) < 2,
   );
   const candidates = nearby
-    .toSorted((a, b) => stepsAside(a) - stepsAside(b))
+    .toSorted((a, b) => pathDistance(a) - pathDistance(b))
     .map((column) => legacyColumn(column, false));
-  const inRecord = candidates.filter((column) => stepsAside(column) < 1);
+  const inRecord = candidates.filter((column) => pathDistance(column) < 1);
   const key = survey.columns[keys?.column ?? -1];
   const requestedId =
     choices.idColumn === undefined
@@ -338,7 +343,10 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
     const find = (...names: string[]) =>
       names.flatMap((wantedName) => candidates.filter(({ name }) => name === wantedName));
     const parallel = find("texts", "documents", "text").filter((column) => isParallelArray(sheet, column));
-    const texts = [...parallel.slice(0, 1), ...find(...TEXTS_OF_4).filter((column) => !isParallelArray(sheet, column))];
+    const texts = [
+      ...parallel.slice(0, 1),
+      ...find(...TEXT_NAMES_V4).filter((column) => !isParallelArray(sheet, column)),
+    ];
     return {
       id: requestedId ?? find("ids", "id").find((column) => column.name === "id" || isParallelArray(sheet, column)),
       texts,
@@ -348,8 +356,8 @@ function chooseLabelFields(survey: SheetSurvey, vector: Columns, choices: Vector
     if (sheet.form === "matrix") return chooseArraysV4(candidates, requestedId);
     const [guessedId] = rankFieldsV4(survey, inRecord, IDS).filter(({ cells }) => cellLabel(cells[0]) !== undefined);
     // The user's choice applied only if each record had one vector and no key.
-    const isHeard = keys?.counts !== false && !fields.some(({ place }) => place === "around");
-    const id = isHeard ? (requestedId ?? guessedId) : guessedId;
+    const usesRequestedId = keys?.counts !== false && !fields.some(({ place }) => place === "around");
+    const id = usesRequestedId ? (requestedId ?? guessedId) : guessedId;
     const texts = rankFieldsV4(survey, candidates, TEXTS);
     return {
       id: keys?.counts === false && !isParallelArray(sheet, id) ? key : (id ?? key),
@@ -400,9 +408,9 @@ export function decideLegacyColumns(surveys: readonly SheetSurvey[], choices: Ve
   const { id, mostRepeats, texts } = found;
   const vector = hasFields ? found.vector.map(legacyPacked) : found.vector;
   const idSource = id && mostRepeats !== undefined ? { name: describeColumn(id), mostRepeats } : undefined;
-  const isBeside = model === 4 && isParallelArray(survey.sheet, texts[0]);
+  const isParallel = model === 4 && isParallelArray(survey.sheet, texts[0]);
   // JSON numbers did not count as text. The current parser keeps decimals as strings, so exclude those.
   const isText = (cell: unknown) => typeof cell === "string" && !(hasFields && /^-?\d+\.\d+$/.test(cell));
-  const textOf = (cell: unknown) => (isBeside || isText(cell) ? cellLabel(cell) : undefined);
+  const textOf = (cell: unknown) => (isParallel || isText(cell) ? cellLabel(cell) : undefined);
   return { sheet: survey.sheet, vector, id, idSource, texts, textOf, notes: [] };
 }

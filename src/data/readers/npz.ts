@@ -37,7 +37,7 @@ function checksumsIn(bytes: Uint8Array): readonly number[] {
   return sums;
 }
 
-function arraysIn(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
+function readArrays(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
   let size = 0;
   const entryNames: string[] = [];
   let files: Record<string, Uint8Array>;
@@ -102,16 +102,16 @@ function sheetOf(
     rows,
     feed({ table, take }) {
       for (const values of matrixRows(matrix, choices, table)) take(cellsOf(values, table.rows), table.rows / rows);
-      const noteOn = ({ name, array }: (typeof unread)[number]) =>
+      const describeSkipped = ({ name, array }: (typeof unread)[number]) =>
         `Array ${quoteCell(name)} holds values of type ${quoteCell(array.type ?? "")}, which were left out.`;
-      return [...byteVectorNotes(matrix), ...unread.map(noteOn)];
+      return [...byteVectorNotes(matrix), ...unread.map(describeSkipped)];
     },
   };
 }
 
 /** Returns one sheet per numeric matrix in the archive, and one for the array that the user named. */
 export function readNpzSheets(bytes: Uint8Array, choices: VectorReadOptions): readonly Sheet[] {
-  const arrays = arraysIn(bytes);
+  const arrays = readArrays(bytes);
   const matrices = [...arrays].filter(
     ([name, { type, axes }]) => name === choices.vectorColumns || (isSupportedDtype(type) && axes.length === 2),
   );

@@ -41,7 +41,7 @@ function metadataOf(bytes: Uint8Array): FileMetaData {
 }
 
 /** A group of rows with only the columns `names`, and of these only the pages with its first `rows` rows. */
-function neededPart(bytes: Uint8Array, group: RowGroup, names: ReadonlySet<string>, rows: number): RowGroup {
+function trimRowGroup(bytes: Uint8Array, group: RowGroup, names: ReadonlySet<string>, rows: number): RowGroup {
   const columns = group.columns.flatMap(({ meta_data: meta, file_offset }) => {
     const [name = ""] = meta?.path_in_schema ?? [];
     if (meta === undefined || !names.has(name)) return [];
@@ -71,7 +71,7 @@ export function parquetSheet(bytes: Uint8Array): Promise<Sheet> {
       for (const rowGroup of metadata.row_groups) {
         const count = Math.min(rows - rowsDone, Number(rowGroup.num_rows));
         if (count <= 0) continue;
-        const group = neededPart(bytes, rowGroup, new Set(columns), count);
+        const group = trimRowGroup(bytes, rowGroup, new Set(columns), count);
         const options = {
           file,
           metadata: { ...metadata, row_groups: [group] },

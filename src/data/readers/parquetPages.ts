@@ -10,8 +10,10 @@ function areCounts(values: readonly unknown[], maxCount: number): boolean {
   );
 }
 
-/** Number of values in a page; undefined if its header is impossible. `maxCount`: the number in the whole column chunk. */
-function valuesIn(header: PageHeader, maxCount: number): number | undefined {
+/**
+ * Number of values in a page; undefined if its header is impossible. `maxCount`: the number in the whole column chunk.
+ */
+function countPageValues(header: PageHeader, maxCount: number): number | undefined {
   const { data_page_header: pageV1, data_page_header_v2: two, dictionary_page_header: dictionary } = header;
   const counts = [
     (pageV1 ?? two ?? dictionary)?.num_values,
@@ -52,7 +54,7 @@ export function validateParquetPages(bytes: Uint8Array, meta: ColumnMetaData, sh
       !areCounts([header.uncompressed_page_size], maxUnpackedBytes)
     )
       refuseAt(offset);
-    valuesSeen += valuesIn(header, maxCount) ?? refuseAt(offset);
+    valuesSeen += countPageValues(header, maxCount) ?? refuseAt(offset);
     if (valuesSeen > maxCount) refuseAt(offset);
     reader.offset += size;
   }

@@ -68,7 +68,7 @@ function createMultiColumnReader(
   };
 }
 
-function idIn(cell: unknown, location: string): string {
+function parseId(cell: unknown, location: string): string {
   if (cell === null || cell === undefined) rejectFile(`${location} has no id.`);
   return cellLabel(cell) ?? rejectFile(`${location}: the id is ${describeCell(cell)}, not a string or a number.`);
 }
@@ -98,7 +98,7 @@ async function readRows(decision: ColumnDecision, choices: VectorReadOptions): P
         ? joinTextCells(cells, texts)
         : texts.map(({ at }) => textOf(cells[at])).find(Boolean);
       table.add(
-        { place: location, values, text, id: id === undefined ? undefined : idIn(cells[id], location) },
+        { place: location, values, text, id: id === undefined ? undefined : parseId(cells[id], location) },
         progress,
       );
     },

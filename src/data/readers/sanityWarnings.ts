@@ -10,10 +10,11 @@ const DOMINANT_COMPONENT_THRESHOLD = 0.999_999_5;
 /** True if the last row is the sum of at least three others, as a spreadsheet has it below a table. */
 function endsWithTotals({ vectors, norms, dimension }: VectorTable): boolean {
   const lastRow = norms.length - 1;
-  const restIn = (axis: number) =>
+  const residualAt = (axis: number) =>
     norms.reduce((sum, norm, row) => sum + (row < lastRow ? norm : -norm) * (vectors[row * dimension + axis] ?? 0), 0);
   return (
-    lastRow > 2 && [...Array(dimension).keys()].every((axis) => Math.abs(restIn(axis)) * 1_000 < (norms[lastRow] ?? 0))
+    lastRow > 2 &&
+    [...Array(dimension).keys()].every((axis) => Math.abs(residualAt(axis)) * 1_000 < (norms[lastRow] ?? 0))
   );
 }
 

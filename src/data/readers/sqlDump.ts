@@ -19,7 +19,7 @@ const BEFORE_ROWS = /(?:(FROM stdin;[ \t\r]*\n)|(?:OVERRIDING \w+ VALUE\s+)?VALU
 /** Matches a statement up to its first row: the table's name, then the names of the columns. */
 const HEAD = new RegExp(TABLE.source + BEFORE_ROWS.source, "i");
 /** Matches the quotation marks around a name, and a name in the brackets of SQL Server. */
-const AROUND_NAME = /["`]|(?<!\w)\[([^\]]*)\]/g;
+const NAME_QUOTES = /["`]|(?<!\w)\[([^\]]*)\]/g;
 /** Lengths in bytes within which the first row of a statement is searched. The second is for thousands of columns. */
 const HEAD_BYTES = [1 << 9, 1 << 16];
 
@@ -111,7 +111,7 @@ function readInsert(bytes: Uint8Array, offset: number, add: AddRow, isMysql: boo
   }
 }
 
-function headAt(bytes: Uint8Array, offset: number): RegExpExecArray | undefined {
+function matchStatement(bytes: Uint8Array, offset: number): RegExpExecArray | undefined {
   for (const length of /[ic]/i.test(String.fromCharCode(bytes[offset] ?? 0)) ? HEAD_BYTES : []) {
     const text = decodeLatin1(bytes.subarray(offset, offset + length));
     const head = HEAD.exec(text);
@@ -135,7 +135,7 @@ function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Shee
     }
     return [];
   };
-  return { path: name.replaceAll(AROUND_NAME, "$1").split("."), header, width, sample, rows: rows.length, feed };
+  return { path: name.replaceAll(NAME_QUOTES, "$1").split("."), header, width, sample, rows: rows.length, feed };
 }
 
 /** Returns one sheet per table, or undefined if the file is not an SQL dump. */
@@ -145,7 +145,7 @@ export function readSqlDumpSheets(bytes: Uint8Array): readonly Sheet[] | undefin
   if (!DUMP_START.test(prefix)) return undefined;
   const tables = new Map<string, DumpedTable>();
   for (let offset = skipComments(bytes, start); offset < bytes.length; offset = skipComments(bytes, offset)) {
-    const head = headAt(bytes, offset);
+    const head = matchStatement(bytes, offset);
     if (head === undefined) {
       while (offset < bytes.length && bytes[offset] !== LINE_FEED && bytes[offset] !== SEMICOLON) offset += 1;
       offset += 1;
@@ -153,14 +153,14 @@ export function readSqlDumpSheets(bytes: Uint8Array): readonly Sheet[] | undefin
     }
     const [{ length }, name = "", , isCopy] = head;
     const names = TABLE.exec(tryDecodeUtf8(bytes, { start: offset, end: offset + length }) ?? "")?.[2];
-    const columnNames = names?.split(",").map((columnName) => columnName.trim().replaceAll(AROUND_NAME, "$1"));
+    const columnNames = names?.split(",").map((columnName) => columnName.trim().replaceAll(NAME_QUOTES, "$1"));
     const { header, rows } = tables.get(name) ?? { header: columnNames, rows: [] };
     tables.set(name, { header, rows });
     // A later statement may name other columns, or the same in another order.
-    const isSame = columnNames === undefined || `${columnNames}`.toLowerCase() === `${header}`.toLowerCase();
-    const columnIndexes = isSame ? undefined : header?.map((columnName) => columnNames.indexOf(columnName));
-    const inPlace = (cells: readonly unknown[]) => columnIndexes?.map((columnIndex) => cells[columnIndex]) ?? cells;
-    const add: AddRow = (cellsOf) => rows.push(() => inPlace(cellsOf()));
+    const hasSameColumns = columnNames === undefined || `${columnNames}`.toLowerCase() === `${header}`.toLowerCase();
+    const columnIndexes = hasSameColumns ? undefined : header?.map((columnName) => columnNames.indexOf(columnName));
+    const reorder = (cells: readonly unknown[]) => columnIndexes?.map((columnIndex) => cells[columnIndex]) ?? cells;
+    const add: AddRow = (cellsOf) => rows.push(() => reorder(cellsOf()));
     offset = isCopy
       ? readCopy(bytes, offset + length, add)
       : readInsert(bytes, offset + length, add, name.startsWith("`"));

@@ -96,9 +96,9 @@ export class TableBuilder {
 
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
   passesOver(): boolean {
-    const isWanted = isInSample(this.rows, this.#choices.sample);
-    if (isWanted && this.#acceptedRows.length < rowsThatFit(this.#dimension)) return false;
-    this.#exceedsLimit ||= isWanted;
+    const isSampled = isInSample(this.rows, this.#choices.sample);
+    if (isSampled && this.#acceptedRows.length < rowsThatFit(this.#dimension)) return false;
+    this.#exceedsLimit ||= isSampled;
     this.rows += 1;
     return true;
   }

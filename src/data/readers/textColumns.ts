@@ -93,8 +93,8 @@ export function rankColumnName(name: string | undefined, names: readonly string[
     name?.replace(/(?<=question|title|answer)[\s_]?text$|[\s_.]en$|\([^()]*\)$|(?<=^about)[\s_].*/i, ""),
   );
   const rank = names.findIndex((candidate) => [candidate, `${candidate}s`].includes(words.at(-1) ?? ""));
-  const isAboutOther = words.some((word) => OTHER_SUBJECT.test(word)) && !UTTERANCE.test(words.at(-1) ?? "");
-  if (rank < 0 || isAboutOther) return Number.POSITIVE_INFINITY;
+  const namesOtherSubject = words.some((word) => OTHER_SUBJECT.test(word)) && !UTTERANCE.test(words.at(-1) ?? "");
+  if (rank < 0 || namesOtherSubject) return Number.POSITIVE_INFINITY;
   return words.length === 1 ? rank : rank + names.length / 4;
 }
 

@@ -34,15 +34,15 @@ type Cells = readonly string[];
 
 /** Refuses rows with sparse vectors, or with vectors that a program has shortened. */
 function checkRows(sample: readonly Cells[]): void {
-  const areMost = <Part>(parts: readonly Part[], test: (part: Part) => boolean) =>
+  const holdsForMost = <Part>(parts: readonly Part[], test: (part: Part) => boolean) =>
     parts.filter(test).length * 2 > parts.length;
   const isPair = (word: string) => /^\d+:[-+]?[\d.]+(?:e[-+]?\d+)?$/i.test(word);
   const words = sample.map((cells) => cells.join(" ").split(/\s+/));
-  if (areMost(words, (row) => row.filter(isPair).length * 2 >= row.length)) {
+  if (holdsForMost(words, (row) => row.filter(isPair).length * 2 >= row.length)) {
     const pair = quoteCell(words.flat().find(isPair) ?? "");
     rejectFile(`The rows hold pairs such as ${pair}, an index and a value: sparse vectors cannot be read.`);
   }
-  if (areMost(sample, (cells) => cells.findIndex((cell) => /^[-+\d.[\s]*\.{3}$/.test(cell)) > 0)) {
+  if (holdsForMost(sample, (cells) => cells.findIndex((cell) => /^[-+\d.[\s]*\.{3}$/.test(cell)) > 0)) {
     rejectFile('The program that wrote the file shortened its rows to "...". Export all numbers with to_csv.');
   }
 }

@@ -57,7 +57,7 @@ function numberedName({ name = "" }: SheetColumn): string {
  * Groups numbered columns by prefix. Purely numeric names must be evenly spaced, because they could be vocabulary
  * terms.
  */
-function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
+function findColumnGroups(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
   const groups = [...groupsByPrefix(columns.map(numberedName))];
   return groups.flatMap(([prefix, indexes]) => {
     const group = indexes.flatMap((columnIndex) => columns[columnIndex] ?? []);
@@ -69,7 +69,7 @@ function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColu
 
 /** The group of numbered columns that has more than half of `columns`. */
 export function findMainColumnGroup(columns: readonly SheetColumn[]): readonly SheetColumn[] | undefined {
-  return groupsIn(columns).find((group) => group.length * 2 > columns.length);
+  return findColumnGroups(columns).find((group) => group.length * 2 > columns.length);
 }
 
 /**
@@ -79,12 +79,12 @@ export function findMainColumnGroup(columns: readonly SheetColumn[]): readonly S
 export function orderVectorColumns({ survey, vector }: VectorCandidate, isGuess: boolean): readonly SheetColumn[] {
   if (findMainColumnGroup(vector)?.length !== vector.length) return vector;
   const wholeGroup =
-    isGuess && groupsIn(rowColumns(survey)).find((group) => group.some((column) => column === vector[0]));
+    isGuess && findColumnGroups(rowColumns(survey)).find((group) => group.some((column) => column === vector[0]));
   const sorted = (wholeGroup || vector).toSorted(
     (a, b) => trailingNumber(numberedName(a)) - trailingNumber(numberedName(b)),
   );
-  const isPart = sorted.map((column) => vector.includes(column));
-  return sorted.slice(isPart.indexOf(true), isPart.lastIndexOf(true) + 1);
+  const isInVector = sorted.map((column) => vector.includes(column));
+  return sorted.slice(isInVector.indexOf(true), isInVector.lastIndexOf(true) + 1);
 }
 
 function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidate {
@@ -122,7 +122,7 @@ function spreadCandidates(survey: SheetSurvey, numbers: readonly SheetColumn[]):
   const mainGroup = findMainColumnGroup(numbers);
   if (mainGroup)
     return [numbersCandidate(survey, mainGroup, mainGroup.length < LARGE_GROUP ? RANKS.group : RANKS.largeGroup)];
-  const largeGroups = groupsIn(numbers).filter(({ length }) => length >= LARGE_GROUP);
+  const largeGroups = findColumnGroups(numbers).filter(({ length }) => length >= LARGE_GROUP);
   if (largeGroups.length > 1) return largeGroups.map((group) => numbersCandidate(survey, group, RANKS.group));
   const isNarrow = survey.sheet.header !== undefined && numbers.length < WIDE_TABLE_MIN_COLUMNS;
   const fractions = numbers.filter((column) => !hasOnlyIntegers(column));

@@ -136,16 +136,16 @@ const shardedMetrics = {
 
 export const METRIC_UNITS = { ...clusterMetrics, ...shardedMetrics };
 
-function pathsIn(units: Units, prefix = ""): readonly (readonly [string, MetricUnit])[] {
+function listMetricPaths(units: Units, prefix = ""): readonly (readonly [string, MetricUnit])[] {
   return Object.entries(units).flatMap(([key, unit]) =>
-    typeof unit === "string" ? [[`${prefix}${key}`, unit] as const] : pathsIn(unit, `${prefix}${key}.`),
+    typeof unit === "string" ? [[`${prefix}${key}`, unit] as const] : listMetricPaths(unit, `${prefix}${key}.`),
   );
 }
 
-const clusterPaths: ReadonlyMap<string, MetricUnit> = new Map(pathsIn(clusterMetrics));
+const clusterPaths: ReadonlyMap<string, MetricUnit> = new Map(listMetricPaths(clusterMetrics));
 /** Sharded reports prefix a replica with its shard: `replicas.A.r1.lagSeconds`. */
 const shardedPaths: ReadonlyMap<string, MetricUnit> = new Map(
-  pathsIn(METRIC_UNITS).map(([path, unit]) => [
+  listMetricPaths(METRIC_UNITS).map(([path, unit]) => [
     path.startsWith("shards.") ? path : path.replace(/\br1\b/, "A.r1"),
     unit,
   ]),

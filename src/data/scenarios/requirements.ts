@@ -110,13 +110,13 @@ export function validateRequirements(
 
 function limitOf(unit: MetricUnit, bounds: LimitFile): { readonly most?: number; readonly least?: number } {
   const { most, least } = limit.read(bounds);
-  const inUnit = (value: number | string) => {
+  const toMetricUnit = (value: number | string) => {
     if (typeof value === "number") return value;
     return unit === "ms" ? toMillis(parseDuration(value)) : toSeconds(parseDuration(value));
   };
   return {
-    ...(most === undefined ? {} : { most: inUnit(most) }),
-    ...(least === undefined ? {} : { least: inUnit(least) }),
+    ...(most === undefined ? {} : { most: toMetricUnit(most) }),
+    ...(least === undefined ? {} : { least: toMetricUnit(least) }),
   };
 }
 

@@ -113,7 +113,7 @@ export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): S
 
 /** By default the app opens shortly before the first action, at normal speed. */
 function viewOf({ view, actions = [] }: ScenarioFile): Scenario["view"] {
-  let firstTime = LATEST_VIEW;
+  let firstTime = MAX_FIRST_ACTION_TIME;
   for (const { at } of actions) {
     const time = at === undefined ? ZERO : parseDuration(at);
     if (time > ZERO && time < firstTime) firstTime = time;
@@ -123,7 +123,7 @@ function viewOf({ view, actions = [] }: ScenarioFile): Scenario["view"] {
 }
 
 /** Caps the time of the first action, so that by default the app opens no later than 5 s into the run. */
-const LATEST_VIEW = seconds(6.5);
+const MAX_FIRST_ACTION_TIME = seconds(6.5);
 
 /** Makes the run of a checked file. */
 export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides = {}): ScenarioResult<Scenario> {

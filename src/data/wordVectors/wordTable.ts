@@ -31,9 +31,9 @@ export function setWordTable(content: TableFile): void {
 }
 
 function parseTable({ words, weights, vectors }: TableFile): Table {
-  const byPlace = atob(weights);
+  const weightBytes = atob(weights);
   const entries = words.split(" ").map((word, index): [string, Word] => {
-    return [word, { start: index * SEMANTIC_DIMENSION, weight: byPlace.charCodeAt(index) }];
+    return [word, { start: index * SEMANTIC_DIMENSION, weight: weightBytes.charCodeAt(index) }];
   });
   return { words: new Map(entries), numbers: decodeHexVector(vectors) };
 }

@@ -99,8 +99,8 @@ function explainEnding(run: JudgedRun, wrongCause: WrongAnswerCause | undefined)
       : "log";
   }
   // A new write to the last differing item can hide the difference for as long as the grace.
-  const isNear = (at: number): boolean => at >= end - records.probeInterval && at <= end + conditions.grace;
-  const [repair] = records.events.flatMap(({ kind, at }) => (kind !== "emptyDisk" && isNear(at) ? [kind] : []));
+  const isNearEnd = (at: number): boolean => at >= end - records.probeInterval && at <= end + conditions.grace;
+  const [repair] = records.events.flatMap(({ kind, at }) => (kind !== "emptyDisk" && isNearEnd(at) ? [kind] : []));
   return repair ?? "overwritten";
 }
 

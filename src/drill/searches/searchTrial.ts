@@ -34,7 +34,7 @@ export class SearchTrial {
   #faultAt: Micros;
   #restartedAt: Micros;
   /** For each shard, the number of replicas that answered before the fault. */
-  #usualAnswers: readonly number[] = [];
+  #baselineAnswers: readonly number[] = [];
   /** The number of searches until they had resumed. A later failure, such as a lost packet, is not due to the fault. */
   #countedSearches: number | undefined;
   /** Whether a repair was pending at the last check. If it has happened since, no probe may have seen it yet. */
@@ -53,7 +53,7 @@ export class SearchTrial {
   startProbing(): void {
     const script = this.#script;
     this.#faultAt = script.now;
-    this.#usualAnswers = countAnswers(this.#meter.peek());
+    this.#baselineAnswers = countAnswers(this.#meter.peek());
     let restarts = countRestarts(script);
     script.repeat(after(script.now, micros(PROBE_INTERVAL / 2)), PROBE_INTERVAL, () => {
       this.#meter.probe();
@@ -127,7 +127,7 @@ export class SearchTrial {
     if (!areSearchesFailing(records.searches, conditions)) this.#countedSearches ??= records.searches.length;
     const lastProbe = records.probes.at(-1);
     if (lastProbe === undefined || lastProbe.at < repairAt + grace || this.#countedSearches === undefined) return true;
-    if (countAnswers(lastProbe).some((count, shard) => count < (this.#usualAnswers[shard] ?? 0))) return true;
+    if (countAnswers(lastProbe).some((count, shard) => count < (this.#baselineAnswers[shard] ?? 0))) return true;
     const isSettled = lastProbe.at >= settledAt;
     // If tombstones expire while requests are in flight, even the last delete can be undone on all replicas alike.
     if (!isSettled && leaderlessConfigOf(this.#script.config.cluster).tombstoneGrace < conditions.clientTimeout)

@@ -52,7 +52,7 @@ function readRepairSeconds({ cluster }: RunConfig): number {
 }
 
 /** True if both clusters have the same means to repair a stale replica, or to outvote it. */
-function repairAlike({ original, changed }: CellPair): boolean {
+function haveSameRepair({ original, changed }: CellPair): boolean {
   const listMeans = (config: RunConfig): readonly unknown[] => {
     const { readQuorum, writeQuorum, replicaCount } = config.cluster;
     return [
@@ -69,7 +69,7 @@ function measureDamageGain(pair: CellPair): number {
   const gain = measureGain(rankDamage(pair.before), rankDamage(pair.after), 1);
   const worseResult = gain > 0 ? pair.before : pair.after;
   const { missing = 0, deleted = 0, outdated = 0 } = worseResult?.searches.worst.searches.worstAnswer ?? {};
-  return repairAlike(pair) && missing + deleted + outdated < NOTABLE_WRITES ? 0 : gain;
+  return haveSameRepair(pair) && missing + deleted + outdated < NOTABLE_WRITES ? 0 : gain;
 }
 
 const MISLED_SHARE: Readonly<Record<MisledClients, number>> = { isolated: 0.5, any: 1 };
@@ -97,7 +97,7 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
     ...[original, changed].map(({ workload }) => workload.clients / workload.searchesPerSecond),
   );
   // The wait for a repair timer is anything up to its interval.
-  const timerSeconds = repairAlike(pair) ? Math.min(readRepairSeconds(original), readRepairSeconds(changed)) : 0;
+  const timerSeconds = haveSameRepair(pair) ? Math.min(readRepairSeconds(original), readRepairSeconds(changed)) : 0;
   const filterByEvidence = createEvidenceFilter(pair, writes);
   // Wrong answers that wait for the repair last as long as the drill chooses.
   const waitsForRepair = [before, after].some((result) => result?.searches.wrongUntilRepair !== undefined);
@@ -107,14 +107,14 @@ export function compareSearches(pair: CellPair, writes: Gains<WriteAspect>): Gai
   const agreement = filterByEvidence("agreement", compareDurations(pair, "agreementSeconds", timerSeconds));
   const recovery = measureRecoveryGain(before?.searches.recovery, after.searches.recovery);
   // The same holds for an outage.
-  const endsAlone = recovery === 0 && after.searches.recovery === "alone";
+  const recoversAlone = recovery === 0 && after.searches.recovery === "alone";
   const outage =
     compareDurations(pair, "outageSeconds", NOTABLE_SEARCHES * searchInterval) ||
     (losesLateAnswers(before, after) ? -LATE_ANSWER_WORTH : 0);
   return {
     damage: filterByEvidence("damage", measureDamageGain(pair)),
     searchRecovery: filterByEvidence("searchRecovery", recovery),
-    searchOutage: endsAlone ? filterByEvidence("searchOutage", outage) : 0,
+    searchOutage: recoversAlone ? filterByEvidence("searchOutage", outage) : 0,
     wrongUntilRepair: filterByEvidence("wrongUntilRepair", measureMisledGain(pair)),
     wrongAnswers,
     // A wrong replica also disagrees with the others, which must not count twice.

@@ -18,8 +18,8 @@ export function spellWithNodes(
   const { cluster, shards } = configWithoutVectors(setup);
   const nodes = Math.max(Number(explicitNodes), machines);
   const count = shards?.count ?? 1;
-  const usualShards = preset.database.settings.countShards?.(nodes, copies);
-  const wouldReshard = usualShards !== undefined && usualShards !== count;
+  const defaultShards = preset.database.settings.countShards?.(nodes, copies);
+  const wouldReshard = defaultShards !== undefined && defaultShards !== count;
   // A single shard on as many nodes as copies would become a cluster without shards, which has other clients.
   const wouldUnshard = shards?.count === 1 && nodes === copies;
   const wouldAddCopy = copies === cluster.replicaCount && copies === Number(explicitNodes) && nodes > copies;

@@ -73,7 +73,7 @@ export function describeSearchEffect(aspect: SearchAspect, before: CellResult | 
   }
 }
 
-/** The worst harm to searches that was there before, and that none of the `mentionedAspects` aspects covers. */
+/** The worst harm to searches that was there before, and that none of `mentionedAspects` covers. */
 export function describeRemainingHarm(
   before: CellResult | undefined,
   after: CellResult,
@@ -93,8 +93,13 @@ export function describeRemainingHarm(
   )
     return [`${nameAnswers(after)} are still wrong ${describeWrongTime(after)}.`];
   // Beside a write outage of the same length, failed searches are no news.
-  const isNews = mentionedAspects.some(isSearchAspect) || areSearchesWorse(after);
-  if (isNews && isOpen("searchRecovery", "searchOutage") && outageSeconds.max > 0 && before?.searches.outageSeconds.max)
+  const isRelevant = mentionedAspects.some(isSearchAspect) || areSearchesWorse(after);
+  if (
+    isRelevant &&
+    isOpen("searchRecovery", "searchOutage") &&
+    outageSeconds.max > 0 &&
+    before?.searches.outageSeconds.max
+  )
     return [`Searches still fail${recovery === "alone" ? ` for ${formatSearchSeconds(outageSeconds)}` : ""}.`];
   return [];
 }

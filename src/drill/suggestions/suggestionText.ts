@@ -128,15 +128,17 @@ export function describeGain(suggestion: Suggestion, failure: FailureId): readon
   const mayStayWrong =
     CORRECTNESS_ASPECTS.some((aspect) => gains.includes(aspect)) &&
     listCellWarnings(own, failure).some(({ error }) => error === "answers");
-  const atOriginal = findResult(judged, failure);
+  const judgedResult = findResult(judged, failure);
   const dependsOnLength =
-    gains.includes("loss") && atOriginal && compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
+    gains.includes("loss") &&
+    judgedResult &&
+    compareCells(judged, own, failure).some(({ aspect }) => aspect === "loss");
   const isSameOutage = after.hasOutage && !changed.includes("outage") && !changed.includes("recovery");
   return [
     ...effects,
     ...(dependsOnLength
       ? [
-          `These figures are for a failure of ${formatLength(own, failure)}. At the original ${formatLength(judged, failure)}, the loss is ${formatLost(atOriginal)}.`,
+          `These figures are for a failure of ${formatLength(own, failure)}. At the original ${formatLength(judged, failure)}, the loss is ${formatLost(judgedResult)}.`,
         ]
       : []),
     ...(harmTexts.length === 0 ? [] : [`However, ${formatList(harmTexts)}.`]),
@@ -206,11 +208,11 @@ function isOnlyWarned(suggestion: Suggestion, { after: { searches } }: Harm): bo
 /** A harm to searches tends to recur in most failures, so only its worst case is spelled out. */
 function describeHarms(suggestion: Suggestion): readonly string[] {
   const harms = listHarms(suggestion);
-  const toWrites = groupBy(
+  const writeHarms = groupBy(
     harms.filter(({ aspect }) => !isSearchAspect(aspect)),
     ({ effect, length }) => effect + length,
   );
-  const toSearches = SEARCH_ASPECTS.flatMap((aspect) => {
+  const searchHarms = SEARCH_ASPECTS.flatMap((aspect) => {
     const [worstHarm, ...otherHarms] = harms
       // The warning that says so is part of the price.
       .filter((harm) => harm.aspect === aspect && !(aspect === "damage" && isOnlyWarned(suggestion, harm)))
@@ -221,7 +223,7 @@ function describeHarms(suggestion: Suggestion): readonly string[] {
         : ` (${plural(otherHarms.length, "other failure gets", "other failures get")} worse too)`;
     return worstHarm === undefined ? [] : `${formatHarm([worstHarm], suggestion.own)}${othersText}.`;
   });
-  return [...toWrites.map((harmGroup) => `${formatHarm(harmGroup, suggestion.own)}.`), ...toSearches];
+  return [...writeHarms.map((harmGroup) => `${formatHarm(harmGroup, suggestion.own)}.`), ...searchHarms];
 }
 
 /** The warnings that the change adds to any cell. */

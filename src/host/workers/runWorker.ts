@@ -31,12 +31,12 @@ async function serve(task: WorkerTask): Promise<() => void> {
 }
 
 async function load(part: WorkerTask["part"] | "all"): Promise<void> {
-  const isAll = part === "all";
-  if (isAll || part === "loop") await loadSimulationService();
-  if (isAll || part === "comparison") await comparison();
-  if (isAll || part === "plan") await plan();
-  if (isAll || part === "reader") await reader();
-  if (isAll && !(await preloadLazyModules())) throw new Error("Some scripts are missing.");
+  const loadsAllParts = part === "all";
+  if (loadsAllParts || part === "loop") await loadSimulationService();
+  if (loadsAllParts || part === "comparison") await comparison();
+  if (loadsAllParts || part === "plan") await plan();
+  if (loadsAllParts || part === "reader") await reader();
+  if (loadsAllParts && !(await preloadLazyModules())) throw new Error("Some scripts are missing.");
   postMessage(SCRIPTS_LOADED);
 }
 

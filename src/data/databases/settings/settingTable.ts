@@ -152,7 +152,9 @@ export function parseSetting({ format, notSimulated = {} }: Setting, enteredValu
   return refused ? { problem: `cannot be simulated with the value ${refused[0]}. ${refused[1]}` } : format.parse(text);
 }
 
-/** Different values can give the same options, such as QUORUM and ALL with two replicas, so `enteredValues` comes first. */
+/**
+ * Different values can give the same options, such as QUORUM and ALL with two replicas, so `enteredValues` comes first.
+ */
 export function readGroup(
   group: SettingGroup,
   config: MappedConfig,

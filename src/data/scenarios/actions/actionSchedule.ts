@@ -47,14 +47,14 @@ const MAX_ACTIONS = 200_000;
 
 type Occasion = Decoded<typeof actionTimingCodec>;
 
-function firstOf({ at, every = ZERO }: Occasion): Micros {
+function firstTimeOf({ at, every = ZERO }: Occasion): Micros {
   return at ?? every;
 }
 
 /** Estimated number of occurrences of an action, and of those that end it: a list of all might not fit into memory. */
 function countOf(timing: Occasion, endTime: Micros): number {
   const { every, times = Number.POSITIVE_INFINITY } = timing;
-  const firstTime = firstOf(timing);
+  const firstTime = firstTimeOf(timing);
   if (firstTime > endTime) return 0;
   const count = every === undefined ? 1 : Math.min(times, (endTime - firstTime) / every);
   return timing.for === undefined ? count : 2 * count;
@@ -96,7 +96,7 @@ function createRepair(action: DecodedAction): FaultAction | undefined {
 }
 
 /** The action at the end of `file`'s time. A setting repeats itself, and `TemporarySettings` finds the value to restore. */
-function endOf(file: ActionFile) {
+function findEndAction(file: ActionFile) {
   if (file.for === undefined) return undefined;
   if (isReversibleSetting(file)) return { action: form.read(file), isFault: false };
   const repair = createRepair(form.read(file));
@@ -141,9 +141,9 @@ export function expandActionSchedule(
     const { every, times = Number.POSITIVE_INFINITY, for: duration = ZERO, starts, ends } = timing;
     const sharedFields = { file, position, label: labelOf(position), ifInZone: timing.ifInZone ?? conditions };
     const action = form.read(file);
-    const ending = endOf(file);
+    const ending = findEndAction(file);
     const faultNumbers = { ...(starts === undefined ? {} : { starts }), ...(ends === undefined ? {} : { ends }) };
-    let at = firstOf(timing);
+    let at = firstTimeOf(timing);
     for (let count = 0; isBefore(at) && count < times; count += 1) {
       if (ending?.isFault === true) lastFaultNumber += 1;
       const id = occurrences.length;

@@ -29,8 +29,8 @@ export function membershipBoundAfter(previousBound: MembershipBound, step: Scena
   }
 }
 
-function highestOf(given: number, numbers: readonly number[]): number {
-  return numbers.reduce((highest, number) => Math.max(highest, number), given);
+function highestOf(floor: number, numbers: readonly number[]): number {
+  return numbers.reduce((highest, number) => Math.max(highest, number), floor);
 }
 
 function numbersOf(names: readonly string[]): readonly number[] {
@@ -38,7 +38,7 @@ function numbersOf(names: readonly string[]): readonly number[] {
 }
 
 /** When the action first runs. Lesson button actions have no time and sort last. */
-function firstAt({ at, every }: ActionFile): number {
+function firstRunTime({ at, every }: ActionFile): number {
   const firstTime = at ?? every;
   return firstTime === undefined ? Number.POSITIVE_INFINITY : parseDuration(firstTime);
 }
@@ -58,31 +58,31 @@ export function highestReplica(initialCount: number, actions: readonly ActionFil
   const steps: { readonly at: number; readonly given: number }[] = [];
   const boundsByAction = new Map<ActionFile, number>();
   let highestEver = initialCount;
-  for (const action of addingActions.toSorted((a, b) => firstAt(a) - firstAt(b))) {
+  for (const action of addingActions.toSorted((a, b) => firstRunTime(a) - firstRunTime(b))) {
     boundsByAction.set(action, highestEver);
     const times = action.every === undefined ? 1 : (action.times ?? MAX_REPLICAS);
     const highestAfter = Math.min(
       MAX_REPLICAS,
       highestOf(highestEver, action.do === "setMembers" ? numbersOf(action.voters) : [highestEver + times]),
     );
-    if (highestAfter > highestEver) steps.push({ at: firstAt(action), given: highestAfter });
+    if (highestAfter > highestEver) steps.push({ at: firstRunTime(action), given: highestAfter });
     highestEver = highestAfter;
   }
   return {
     ever: highestEver,
-    at: (action) => steps.findLast(({ at }) => at <= firstAt(action))?.given ?? initialCount,
+    at: (action) => steps.findLast(({ at }) => at <= firstRunTime(action))?.given ?? initialCount,
     before: (action) => boundsByAction.get(action) ?? highestEver,
   };
 }
 
-/** The problem of new voters in a run that has had `given` replicas: one is named twice, or a number is omitted. */
+/** The problem of new voters in a run that has had `floor` replicas: one is named twice, or a number is omitted. */
 export function setMembersProblem(
   path: JsonPath,
   { voters }: FileActionOf<"setMembers">,
-  given: number,
+  floor: number,
 ): ScenarioProblem | undefined {
   const numbers = numbersOf(voters);
-  const maxNumber = Math.min(MAX_REPLICAS, given + new Set(numbers.filter((number) => number > given)).size);
+  const maxNumber = Math.min(MAX_REPLICAS, floor + new Set(numbers.filter((number) => number > floor)).size);
   return findFirstProblem(voters, (name, index) => {
     if (voters.indexOf(name) < index)
       return problemAt([...path, "voters", index], `${name} is listed twice. List each voter only once.`, name);

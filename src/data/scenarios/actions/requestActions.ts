@@ -48,7 +48,7 @@ function embeddingOf({ id, name, text, category }: DecodedActionOf<"write">, { w
   return embedQuery(workload.dataset, text ?? name ?? "", workload.embedding);
 }
 
-function ownDraft(action: DecodedActionOf<"write">, config: RunConfig): WriteDraft | StepsResult {
+function buildCustomDraft(action: DecodedActionOf<"write">, config: RunConfig): WriteDraft | StepsResult {
   const { id, name, text, vector } = action;
   const payload = payloadOf(action, config.workload.dataset);
   if (vector !== undefined) return { kind: "put", id, values: vector, payload };
@@ -69,7 +69,7 @@ function findItemVersion(id: string, draft: number, { workload }: RunConfig): It
 
 function draftOf(action: DecodedActionOf<"write">, config: RunConfig): WriteDraft | StepsResult {
   const { id, draft = 0, name, text, vector } = action;
-  if ((text ?? name ?? vector) !== undefined) return ownDraft(action, config);
+  if ((text ?? name ?? vector) !== undefined) return buildCustomDraft(action, config);
   const chosenVersion = findItemVersion(id, draft, config);
   if (chosenVersion !== undefined)
     return { kind: "put", id, values: chosenVersion.embedding, payload: chosenVersion.payload };
@@ -133,12 +133,14 @@ export function compileSearchAction(action: DecodedActionOf<"search">, config: R
 type PutDraft = Extract<WriteDraft, { kind: "put" }>;
 
 /** Number of the version (draft) of the item in the dataset that has exactly this content; -1 when there is none. */
-function draftAt({ id, values, payload }: PutDraft, items: readonly DatasetItem[]): number {
+function findDraftIndex({ id, values, payload }: PutDraft, items: readonly DatasetItem[]): number {
   const drafts = items.find((item) => item.id === id)?.drafts ?? [];
   return drafts.findIndex((draft) => deepEqual(draft.payload, payload) && deepEqual(draft.embedding, values));
 }
 
-function wordsOf(payload: ItemPayload): Pick<DecodedActionOf<"write">, "name" | "text" | "category" | "priceCents"> {
+function encodePayload(
+  payload: ItemPayload,
+): Pick<DecodedActionOf<"write">, "name" | "text" | "category" | "priceCents"> {
   if (payload.kind === "colour") return { name: payload.name, text: payload.hex };
   if (payload.kind === "row") return { name: payload.name, text: payload.text };
   const { name, description, category, priceCents } = payload;
@@ -182,10 +184,10 @@ export function encodeWriteAction(
   };
   if (draft.kind === "delete") return { kind: "delete", ...clientFields };
   if (draft.values.length === 0) return { kind: "write", ...clientFields };
-  const draftIndex = draftAt(draft, datasetForWorkload(workload).items);
+  const draftIndex = findDraftIndex(draft, datasetForWorkload(workload).items);
   if (draftIndex >= 0) return { kind: "write", ...clientFields, draft: draftIndex };
   const vector = textReproducesVector(draft, workload) ? {} : { vector: draft.values };
-  return { kind: "write", ...clientFields, ...wordsOf(draft.payload), ...vector };
+  return { kind: "write", ...clientFields, ...encodePayload(draft.payload), ...vector };
 }
 
 /** Like {@link textReproducesVector}, for a search. */

@@ -93,13 +93,13 @@ function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig
   const { links = [], regions = [], minimumLatency, ...options } = network.read(file.network ?? {});
   const quality = overrideLinkQuality(DEFAULT_NETWORK.quality, options);
   const layout = file.shards === undefined ? cluster : zonesAsRegions(buildShardsConfig(file.shards));
-  const ofRegions =
+  const regionLinks =
     regions.length === 0
       ? []
       : regionOverrides(regions, quality, linksByRegions(layout, clientCountOf(file), cluster.controller?.region));
   return {
     quality,
-    overrides: lastOfEach([...ofRegions, ...linkOverrides(quality, links)]),
+    overrides: lastOfEach([...regionLinks, ...linkOverrides(quality, links)]),
     minimumLatency: micros(Math.max(1, minimumLatency ?? DEFAULT_NETWORK.minimumLatency)),
   };
 }

@@ -62,7 +62,7 @@ function modelOf({
   return { kind: "samples", values: samples } as const;
 }
 
-function plainOf(model: Exclude<LatencyModel, { kind: "mixture" }>): Distribution {
+function toDistribution(model: Exclude<LatencyModel, { kind: "mixture" }>): Distribution {
   switch (model.kind) {
     case "constant":
       return { constant: model.value };
@@ -103,7 +103,7 @@ function flattenMixture(
   return parts.flatMap(({ weight, model }) => {
     const absoluteWeight = (totalWeight * weight) / total;
     if (model.kind === "mixture") return flattenMixture(model, absoluteWeight);
-    return [{ weight: totalWeight === 1 ? weight : absoluteWeight, ...plainOf(model) }];
+    return [{ weight: totalWeight === 1 ? weight : absoluteWeight, ...toDistribution(model) }];
   });
 }
 
@@ -119,7 +119,7 @@ const latency = mapCodec(
     mixture === undefined
       ? modelOf(fields)
       : { kind: "mixture", parts: mixture.map(({ weight, ...model }) => ({ weight, model: modelOf(model) })) },
-  (model) => (model.kind === "mixture" ? { mixture: flattenMixture(model) } : plainOf(model)),
+  (model) => (model.kind === "mixture" ? { mixture: flattenMixture(model) } : toDistribution(model)),
 );
 
 export const qualityShape = {

@@ -43,7 +43,10 @@ export function nameOption({ database }: Preset, path: OptionPath): string {
   return listRows(...database.settings.groups).find(({ options }) => options[0] === path)?.name ?? path;
 }
 
-/** `file` already has the options for the copies and shards in `explicitValues`. A problem completes a sentence about `nodes`. */
+/**
+ * `file` already has the options for the copies and shards in `explicitValues`. A problem completes a sentence about
+ * `nodes`.
+ */
 export function placeOnNodes(
   file: ScenarioFile,
   preset: Preset,

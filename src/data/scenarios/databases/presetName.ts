@@ -9,10 +9,10 @@ export const ACCEPTED_PRESETS = [...PRESET_NAMES, ...PRESET_ALIASES] as const;
 
 /** Ends the current sentence, and says what to use instead of an unknown preset. Empty if nothing is close. */
 export function adviseOnPreset(enteredName: string): string {
-  const isGiven = (word: string) => word.toLowerCase() === enteredName.toLowerCase();
-  const missing = DATABASES_WITHOUT_PRESET.find(({ title }) => isGiven(title));
+  const matchesInput = (word: string) => word.toLowerCase() === enteredName.toLowerCase();
+  const missing = DATABASES_WITHOUT_PRESET.find(({ title }) => matchesInput(title));
   if (missing !== undefined) return `. ${missing.reason}`;
-  const relatedPresets = PRESETS.filter(({ keywords }) => keywords.some(isGiven));
+  const relatedPresets = PRESETS.filter(({ keywords }) => keywords.some(matchesInput));
   if (relatedPresets.length === 0) return suggestWord(enteredName, ACCEPTED_PRESETS);
   return `. The closest preset is ${relatedPresets.map(({ name, title }) => `"${name}" (${title})`).join(" or ")}.`;
 }

@@ -73,10 +73,10 @@ export function mergeWorkload(preset: Preset, file: ScenarioFile): WorkloadFile 
     listClientOptions(preset, file),
     workloadOptions.askAgainAfter === undefined ? [] : ["hedgeAfter"],
   );
-  const turnedOff = Object.entries(NEUTRAL_WORKLOAD_OPTIONS).flatMap(([name, neutral]) =>
+  const disabledOptions = Object.entries(NEUTRAL_WORKLOAD_OPTIONS).flatMap(([name, neutral]) =>
     name in presetOptions && readOption(workloadOptions, name) === neutral ? name : [],
   );
-  return withoutOptions(override(presetOptions, workloadOptions), turnedOff);
+  return withoutOptions(override(presetOptions, workloadOptions), disabledOptions);
 }
 
 /** The same scenario without `cluster.preset`. */

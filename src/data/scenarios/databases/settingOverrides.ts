@@ -46,8 +46,8 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
   const fileSettings = Object.entries(file.cluster?.settings ?? {});
   const isDisplaced = ({ options }: SettingRow): boolean =>
     options.some((path) => keys.some((key) => overlaps(key, path)));
-  const ownRows = fileSettings.flatMap(([name]) => rowOf(name) ?? []);
-  const displacedRows = ownRows.filter(isDisplaced);
+  const fileRows = fileSettings.flatMap(([name]) => rowOf(name) ?? []);
+  const displacedRows = fileRows.filter(isDisplaced);
   const replacedNames = [
     ...flaggedRows.map(({ name }) => name),
     ...(flags.has("cluster.preset") ? Object.keys(selectedBy) : []),
@@ -57,7 +57,7 @@ export function yieldToFlags(sourceFile: ScenarioFile, flags: ReadonlyMap<string
   const impliedSettings = database.settings.groups
     .flatMap((group) => Object.entries(spellValues(group, given)))
     .filter(([name]) => displacedRows.some((row) => row.name === rowOf(name)?.dependsOn))
-    .filter(([name]) => ownRows.every((row) => row.name !== name));
+    .filter(([name]) => fileRows.every((row) => row.name !== name));
   const keptSettings = [...impliedSettings, ...fileSettings].filter(([name]) => {
     const row = rowOf(name);
     return row === undefined || !(isDisplaced(row) || replacedNames.includes(row.name));

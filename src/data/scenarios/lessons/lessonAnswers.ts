@@ -35,7 +35,7 @@ export function trueChoices(choices: readonly Choice[], { value }: SceneAnswer):
 }
 
 /** The differences of two curves over the same time, each with its values at equal intervals. */
-function gapsOf(curve: readonly number[], otherCurve: readonly number[]) {
+function curveGaps(curve: readonly number[], otherCurve: readonly number[]) {
   const points = Math.max(curve.length, otherCurve.length);
   return Array.from({ length: points }, (_, point) => {
     const share = points === 1 ? 0 : point / (points - 1);
@@ -45,14 +45,14 @@ function gapsOf(curve: readonly number[], otherCurve: readonly number[]) {
 
 /** Mean distance between two curves, in the unit of their values. */
 export function meanCurveDistance(curve: readonly number[], otherCurve: readonly number[]): number {
-  const gaps = gapsOf(curve, otherCurve);
+  const gaps = curveGaps(curve, otherCurve);
   return gaps.reduce((sum, { by }) => sum + Math.abs(by), 0) / Math.max(1, gaps.length);
 }
 
 /** The position at which two curves differ most, from 0 to 1, and how much higher `curve` is there. */
 export function widestGap(curve: readonly number[], otherCurve: readonly number[]) {
   const noGap = { share: 0, by: 0 };
-  return gapsOf(curve, otherCurve).reduce(
+  return curveGaps(curve, otherCurve).reduce(
     (widest, gap) => (Math.abs(gap.by) > Math.abs(widest.by) ? gap : widest),
     noGap,
   );
@@ -149,8 +149,8 @@ export function explainWrongGuess(
 ): GuessReason | undefined {
   if (guess === undefined || !explanationHolds(question, answer) || isCorrectGuess(question, answer, guess))
     return undefined;
-  const isAbout = ({ guesses }: GuessReason) => typeof guess !== "number" || isInRange(guess, guesses);
-  const reason = question.wrong?.find(isAbout);
+  const coversGuess = ({ guesses }: GuessReason) => typeof guess !== "number" || isInRange(guess, guesses);
+  const reason = question.wrong?.find(coversGuess);
   if (reason === undefined) return undefined;
   return {
     ...reason,

@@ -20,7 +20,7 @@ function compileActions(actions: FileActions, config: RunConfig, endTime: Micros
 }
 
 /** Lists the actions of every button and every what-if combination, each with its path in the file. */
-function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [JsonPath, FileActions])[] {
+function listButtonActions({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [JsonPath, FileActions])[] {
   const trials = scenes.flatMap(({ ask }, scene) =>
     (ask?.wrong ?? []).map(
       (reason, index) => [["scenes", scene, "ask", "wrong", index, "try", "do"], reason.try?.do ?? []] as const,
@@ -42,7 +42,7 @@ function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [J
 
 /** The problem of the first button action that is never possible in a run with this configuration. */
 export function validateLessonButtons(file: ScenarioFile, config: RunConfig): ScenarioProblem | undefined {
-  for (const [path, actions] of buttonsIn(file)) {
+  for (const [path, actions] of listButtonActions(file)) {
     const compiled = actions.length === 0 ? undefined : compileActions(actions, config, scenarioEndTime(file));
     // The path of the problem begins with `actions`, which is replaced by the path of the button.
     if (compiled?.ok === false) return { ...compiled.problem, path: [...path, ...compiled.problem.path.slice(1)] };

@@ -27,15 +27,18 @@ export function decodeLesson({ title = "", lesson, scenes, ...file }: ScenarioFi
   return { title, facts: lessonForm.read(lesson), scenes: scenes.map(sceneCodec.read), until: scenarioEndTime(file) };
 }
 
-function lookingAtMachine<Part extends { readonly look?: string | undefined }>(part: Part): Part {
+function withMachineHighlight<Part extends { readonly look?: string | undefined }>(part: Part): Part {
   return part.look === undefined ? part : { ...part, look: toMachineName(part.look) };
 }
 
 function withMachineNames(file: SceneFile): SceneFile {
   const { ask } = file;
-  if (ask === undefined) return lookingAtMachine(file);
-  const wrong = ask.wrong?.map(lookingAtMachine);
-  return { ...lookingAtMachine(file), ask: { ...lookingAtMachine(ask), ...(wrong === undefined ? {} : { wrong }) } };
+  if (ask === undefined) return withMachineHighlight(file);
+  const wrong = ask.wrong?.map(withMachineHighlight);
+  return {
+    ...withMachineHighlight(file),
+    ask: { ...withMachineHighlight(ask), ...(wrong === undefined ? {} : { wrong }) },
+  };
 }
 
 /** Returns the options that turn a run's scenario file into a lesson. */

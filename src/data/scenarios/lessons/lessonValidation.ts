@@ -31,8 +31,8 @@ const NAMES = /\{([^{}]*)\}/g;
 const SUMMED_OVER_SHARDS: readonly MeasureFile["of"][] = ["saved", "lost", "kept"];
 
 function shardedMeasureProblem(hasShards: boolean, path: JsonPath, { of }: MeasureFile): Problem {
-  const isOfStore = SHARDED_MEASURES.some((measure) => measure === of);
-  if (hasShards === isOfStore || (hasShards && SUMMED_OVER_SHARDS.includes(of))) return undefined;
+  const isShardedMeasure = SHARDED_MEASURES.some((measure) => measure === of);
+  if (hasShards === isShardedMeasure || (hasShards && SUMMED_OVER_SHARDS.includes(of))) return undefined;
   const message = hasShards
     ? `${VALUE_PLACEHOLDER} is not available in a sharded cluster`
     : `${VALUE_PLACEHOLDER} requires a scenario with "shards"`;
@@ -245,7 +245,7 @@ export function validateLessonScenes(
   if (scenes.length > 0 && lesson === undefined) {
     return problemAt(["lesson"], "is missing. A scenario with scenes must describe its lesson.");
   }
-  const ofScene = findFirstProblem(scenes, (scene, index) => {
+  const sceneProblem = findFirstProblem(scenes, (scene, index) => {
     const { say, provided, look, figure, turn, ask } = scene;
     const path = ["scenes", index];
     const measures = measuresIn(path, scene);
@@ -268,5 +268,5 @@ export function validateLessonScenes(
       )
     );
   });
-  return ofScene ?? buttonProblemAt(action, ["lesson", "firstStep"], lesson?.firstStep);
+  return sceneProblem ?? buttonProblemAt(action, ["lesson", "firstStep"], lesson?.firstStep);
 }

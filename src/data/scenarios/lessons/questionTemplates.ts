@@ -196,8 +196,8 @@ export function listQuestionTemplates({ cluster, workload }: RunConfig): readonl
   const replicas = replicaIds(Math.min(cluster.replicaCount, MAX_OFFERED_MEMBERS));
   const clients = clientIds(Math.min(workload.clients, MAX_OFFERED_MEMBERS));
   const { ofAll, ofReplica } = TEMPLATES[kindOfCluster(cluster)];
-  const ofPair = clients.length > 1 ? [DISAGREEMENT_QUESTION] : [];
-  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions), ...ofPair];
+  const pairQuestions = clients.length > 1 ? [DISAGREEMENT_QUESTION] : [];
+  return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(clientQuestions), ...pairQuestions];
 }
 
 function memberOf(measure: Measure): Address | undefined {
@@ -285,7 +285,7 @@ function defaultChoices(unit: string): readonly Choice[] {
 }
 
 /** The smallest of 1, 2, 5, 10, 20, 50... that is at least `value`. */
-function roundAbove(value: number): number {
+function roundUpNicely(value: number): number {
   for (let power = 1; power < 1e12; power *= 10) {
     const niceStep = [1, 2, 5].find((step) => step * power >= value);
     if (niceStep !== undefined) return niceStep * power;
@@ -300,7 +300,7 @@ export function answerKindsOf({ of }: Measure): readonly AnswerKind["kind"][] {
 }
 
 /** A wrong curve that many users expect: the lag levels off. Values are shares of the run's highest lag. */
-const LEVELS_OFF = [0, 0.3, 0.45, 0.5, 0.5, 0.5, 0.5, 0.5, 0.5];
+const PLATEAU_CURVE = [0, 0.3, 0.45, 0.5, 0.5, 0.5, 0.5, 0.5, 0.5];
 
 /** Choices or a scale for a question whose answer is `value`. The suggested tempting answer is always wrong. */
 export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, value: number): AnswerKind {
@@ -311,11 +311,11 @@ export function suggestedAnswerKind(kind: AnswerKind["kind"], unit: string, valu
     return { kind, choices, tempting: Math.max(0, wrongChoiceIndex) };
   }
   const finiteValue = Number.isNaN(value) ? 0 : value;
-  const high = Math.max(unit === "s" ? 1 : 10, roundAbove(finiteValue * 1.5));
+  const high = Math.max(unit === "s" ? 1 : 10, roundUpNicely(finiteValue * 1.5));
   const tolerance = high / 20;
   if (kind === "draw") {
     const level = finiteValue > tolerance ? finiteValue : high;
-    return { kind, highest: high, near: tolerance, tempting: LEVELS_OFF.map((part) => part * level) };
+    return { kind, highest: high, near: tolerance, tempting: PLATEAU_CURVE.map((part) => part * level) };
   }
   return { kind, scale: { low: 0, high }, unit, near: tolerance, tempting: finiteValue > tolerance ? 0 : high };
 }

@@ -38,7 +38,10 @@ export function findAliasesAmong(words: readonly string[]): typeof ROWS {
   return ROWS.filter(({ name, old }) => words.includes(name) && words.includes(old));
 }
 
-/** Translates the name of an option or action. Pass `allowedWords` if `word` comes from a list that may hold other names. */
+/**
+ * Translates the name of an option or action. Pass `allowedWords` if `word` comes from a list that may hold other
+ * names.
+ */
 export function currentSpelling(word: string, allowedWords?: readonly string[]): string {
   return (
     (allowedWords === undefined ? ROWS : findAliasesAmong(allowedWords)).find(({ old }) => old === word)?.name ?? word

@@ -10,7 +10,8 @@ import { listSchema, strictRecord } from "./validators.ts";
 type Check = z.core.$ZodType;
 
 /**
- * Converts between file and model values. `Writable` is wider than `Model` if the codec can encode more than it decodes.
+ * Converts between file and model values. `Writable` is wider than `Model` if the codec can encode more than it
+ * decodes.
  */
 export interface Codec<Schema extends Check = Check, Model = unknown, Writable = Model> {
   readonly check: Schema;

@@ -67,7 +67,7 @@ function parsed(text: string, normalizedText: string): ParsedWithWarnings<unknow
         .replaceAll("\v", "\\u000b")
         .replaceAll("\f", "\\f"),
     );
-  const takeKey = (key: string, line: number, pathOf: () => JSONPath): void => {
+  const recordKey = (key: string, line: number, pathOf: () => JSONPath): void => {
     const previousLine = container.lines.get(key);
     container.keys.push(key);
     container.lines.set(key, line);
@@ -87,7 +87,7 @@ function parsed(text: string, normalizedText: string): ParsedWithWarnings<unknow
       onObjectEnd: () => end(Object.fromEntries(container.keys.map((key, index) => [key, container.values[index]]))),
       onArrayEnd: () => end(container.values),
       onObjectProperty: (_key, offset, length, line, _column, pathOf) =>
-        takeKey(textAt(offset, length), line + 1, pathOf),
+        recordKey(textAt(offset, length), line + 1, pathOf),
       onLiteralValue: (value: unknown, offset, length) => {
         container.values.push(typeof value === "string" ? textAt(offset, length) : value);
       },

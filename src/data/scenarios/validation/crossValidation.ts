@@ -125,7 +125,7 @@ function networkProblem(network: NonNullable<ScenarioFile["network"]>, topology:
 }
 
 /** The highest number that a machine can have in this run, including machines that join later. */
-function machinesIn({ actions = [] }: ScenarioFile, shards: ShardsFile): number {
+function highestMachineNumber({ actions = [] }: ScenarioFile, shards: ShardsFile): number {
   const addActions = actions.filter((action) => action.do === "addMachine");
   const times = addActions.map(({ every, times: maxTimes = MAX_REPLICAS }) => (every === undefined ? 1 : maxTimes));
   return Math.min(
@@ -149,7 +149,9 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
     replicas: machines.map(machineName),
   }));
   const machineTopology =
-    file.shards === undefined ? topology : { ...topology, machines: machinesIn(file, file.shards), regions: zones };
+    file.shards === undefined
+      ? topology
+      : { ...topology, machines: highestMachineNumber(file, file.shards), regions: zones };
   // A self-healing cluster creates replicas with new numbers by itself.
   const highest = highestReplica(
     file.shards?.healAfter === undefined ? topology.replicas : MAX_REPLICAS,
@@ -163,7 +165,7 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
   const actionProblem = (path: JsonPath, action: ActionFile) => validateAction(file, topologyFor(action), path, action);
   const sharded = file.shards && {
     shards: buildShardsConfig(file.shards).count,
-    machines: machinesIn(file, file.shards),
+    machines: highestMachineNumber(file, file.shards),
   };
   const topologySize = { replicas: largestTopology.replicas, clients: topology.clients, sharded, hasController };
   return (

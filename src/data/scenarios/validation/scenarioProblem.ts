@@ -96,7 +96,7 @@ export function valueAt(file: unknown, path: JsonPath): unknown {
 }
 
 /** True when zod reports an error inside the value, not a wrong type of the value itself. */
-function isOfPart({ path, code }: z.core.$ZodIssue): boolean {
+function isNestedIssue({ path, code }: z.core.$ZodIssue): boolean {
   return path.length > 0 || code === "unrecognized_keys";
 }
 
@@ -150,7 +150,7 @@ export function problemFromZodIssues(file: unknown, issues: readonly z.core.$Zod
   }
   if (issue.code === "invalid_union") {
     // When several forms are allowed, the author probably meant the one in which only an inner part is wrong.
-    const intendedIssue = issue.errors.flatMap((branchIssues) => branchIssues.slice(0, 1)).find(isOfPart);
+    const intendedIssue = issue.errors.flatMap((branchIssues) => branchIssues.slice(0, 1)).find(isNestedIssue);
     if (intendedIssue !== undefined)
       return problemFromZodIssues(file, [{ ...intendedIssue, path: [...issue.path, ...intendedIssue.path] }]);
   }

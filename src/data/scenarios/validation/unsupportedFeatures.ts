@@ -32,12 +32,12 @@ export function findFeatureProblem(
   advice: string,
 ): ScenarioProblem | undefined {
   const gap = findFeatureGap(feature, shapeOfScenario(file));
-  return gap && problemAt(path, `${gap.reason} ${gap.cause === "conflictRule" ? USUAL_ADVICE.conflictRule : advice}`);
+  return gap && problemAt(path, `${gap.reason} ${gap.cause === "conflictRule" ? DEFAULT_ADVICE.conflictRule : advice}`);
 }
 
 type Advice = Readonly<Record<FeatureGap["cause"], string>>;
 
-const USUAL_ADVICE: Advice = {
+const DEFAULT_ADVICE: Advice = {
   raft: 'Remove this action, or use mode "leaderless".',
   primaryBackup: 'Remove this action or "cluster.controller".',
   leaderless: "Use a mode with a leader, or remove this action.",
@@ -84,7 +84,7 @@ const CONTROLLER_ADVICE = 'Set "cluster.controller" in a mode with a leader, or 
 
 function describeGap(kind: string, { cause, reason }: FeatureGap): string {
   if (featureOfKind(kind) === "controller") return `${reason} ${CONTROLLER_ADVICE}`;
-  return `${reason} ${ALTERNATIVES.get(kind)?.[cause] ?? USUAL_ADVICE[cause]}`;
+  return `${reason} ${ALTERNATIVES.get(kind)?.[cause] ?? DEFAULT_ADVICE[cause]}`;
 }
 
 /** The reason why the cluster lacks the command's feature, with advice. Undefined if the cluster has the feature. */
