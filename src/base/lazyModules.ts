@@ -4,18 +4,18 @@
  */
 
 /** A script that is loaded once. After a failed request, the next call of `load` asks the server again. */
-interface LateScript<Module> {
+interface LazyModule<Module> {
   readonly loaded: Module | undefined;
   readonly load: () => Promise<Module>;
 }
 
-const registeredModules = new Set<LateScript<unknown>>();
+const registeredModules = new Set<LazyModule<unknown>>();
 
 /** Registers a lazy module without loading it. `importModule` performs the import. */
-export function lazyModule<Module>(importModule: () => Promise<Module>): LateScript<Module> {
+export function lazyModule<Module>(importModule: () => Promise<Module>): LazyModule<Module> {
   let loadedModule: Module | undefined;
   let loadPromise: Promise<Module> | undefined;
-  const script: LateScript<Module> = {
+  const script: LazyModule<Module> = {
     get loaded() {
       return loadedModule;
     },

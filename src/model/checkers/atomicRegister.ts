@@ -108,7 +108,7 @@ export class AtomicRegisterChecker {
       return undefined;
     }
     if (zone.writer === undefined) return this.adopt(zone, writer, startedAt);
-    if (zone.writer !== writer) this.goBlind();
+    if (zone.writer !== writer) this.abandonCheck();
     return undefined;
   }
 
@@ -135,7 +135,7 @@ export class AtomicRegisterChecker {
     return this.zones.find((zone) => zone.version !== undefined && compareVersions(zone.version, version) === 0);
   }
 
-  private goBlind(): void {
+  private abandonCheck(): void {
     this.hasDuplicateVersion = true;
     this.zones.length = 0;
   }

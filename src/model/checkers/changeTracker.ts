@@ -16,7 +16,7 @@ export interface ReplicaChange {
 /** Remembers the last observation of one replica, and tells what has changed since. */
 export class ChangeTracker {
   private incarnation = -1;
-  private base = -1;
+  private snapshotIndex = -1;
   private entries: Entry[] = [];
   private before: CheckedState | undefined;
 
@@ -37,7 +37,7 @@ export class ChangeTracker {
   isUnchanged(incarnation: number, observed: CheckedState, { entries, snapshot }: LogView): boolean {
     return (
       this.showsTheSame(incarnation, observed) &&
-      snapshot.lastIncludedIndex === this.base &&
+      snapshot.lastIncludedIndex === this.snapshotIndex &&
       entries.length === this.entries.length &&
       entries[entries.length - 1] === this.entries[entries.length - 1]
     );
@@ -47,32 +47,32 @@ export class ChangeTracker {
   note(observed: Observation): ReplicaChange {
     const { log, incarnation, role, currentTerm, commitIndex, lastApplied } = observed;
     const before = incarnation === this.incarnation ? this.before : undefined;
-    const hasPreviousState = this.base >= 0;
-    const lastBefore = this.base + this.entries.length;
+    const hasPreviousState = this.snapshotIndex >= 0;
+    const lastBefore = this.snapshotIndex + this.entries.length;
     const wasLogReplaced = hasPreviousState && !this.trimToSnapshot(observed);
-    const base = log.snapshot.lastIncludedIndex;
-    const prefixLength = incarnation === this.incarnation ? this.sharedFromTheEnd(log) : this.sharedFromTheStart(log);
-    const firstNew = logIndex(base + prefixLength + 1);
+    const snapshotIndex = log.snapshot.lastIncludedIndex;
+    const prefixLength = incarnation === this.incarnation ? this.scanPrefixBackward(log) : this.scanPrefixForward(log);
+    const firstNew = logIndex(snapshotIndex + prefixLength + 1);
     this.entries.length = prefixLength;
     for (let index = prefixLength; index < log.entries.length; index += 1) {
       const entry = log.entries[index];
       if (entry !== undefined) this.entries.push(entry);
     }
-    this.base = base;
+    this.snapshotIndex = snapshotIndex;
     this.incarnation = incarnation;
     this.before = { role, currentTerm, commitIndex, lastApplied };
     return { before, firstNew, removed: wasLogReplaced || (hasPreviousState && firstNew <= lastBefore) };
   }
 
   /** Number of entries at the beginning of a running replica's log that are as before. It changes only at the end. */
-  private sharedFromTheEnd({ entries }: LogView): number {
+  private scanPrefixBackward({ entries }: LogView): number {
     let prefixLength = Math.min(this.entries.length, entries.length);
     while (prefixLength > 0 && this.entries[prefixLength - 1] !== entries[prefixLength - 1]) prefixLength -= 1;
     return prefixLength;
   }
 
   /** Number of entries at the beginning of a log read from a disk that are as before. Any record may be damaged. */
-  private sharedFromTheStart({ entries }: LogView): number {
+  private scanPrefixForward({ entries }: LogView): number {
     const shorterLength = Math.min(this.entries.length, entries.length);
     let prefixLength = 0;
     while (prefixLength < shorterLength && this.entries[prefixLength] === entries[prefixLength]) prefixLength += 1;
@@ -82,7 +82,7 @@ export class ChangeTracker {
   /** Forgets entries that are now in the log's snapshot. Returns false if the snapshot does not fit the known log. */
   private trimToSnapshot({ log }: Observation): boolean {
     const { lastIncludedIndex, lastIncludedTerm } = log.snapshot;
-    const compactedCount = lastIncludedIndex - this.base;
+    const compactedCount = lastIncludedIndex - this.snapshotIndex;
     if (compactedCount === 0) return true;
     const snapshotEntry = this.entries[compactedCount - 1];
     const snapshotMatchesLog =

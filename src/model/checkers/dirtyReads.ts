@@ -22,7 +22,7 @@ interface ReadRecord extends VersionRead {
   readonly earlier: ReadRecord | undefined;
 }
 
-function isOf(answer: VersionRead, replica: ReplicaId, term: Term): boolean {
+function isSameSource(answer: VersionRead, replica: ReplicaId, term: Term): boolean {
   return answer.by === replica && answer.version.term === term;
 }
 
@@ -35,7 +35,8 @@ export class DirtyReadTracker {
     const { logIndex, term } = answer.version;
     if (logIndex === 0) return;
     const newest = this.byIndex.get(logIndex);
-    for (let record = newest; record !== undefined; record = record.earlier) if (isOf(record, answer.by, term)) return;
+    for (let record = newest; record !== undefined; record = record.earlier)
+      if (isSameSource(record, answer.by, term)) return;
     this.byIndex.set(logIndex, { ...answer, earlier: newest });
     if (newest === undefined) this.forgetOldest();
   }
@@ -46,7 +47,7 @@ export class DirtyReadTracker {
     for (const { index, term } of entries) {
       let left: ReadRecord | undefined;
       for (let record = this.byIndex.get(index); record !== undefined; record = record.earlier) {
-        if (isOf(record, replica, term)) dirty.push(record);
+        if (isSameSource(record, replica, term)) dirty.push(record);
         else left = { ...record, earlier: left };
       }
       if (left === undefined) this.byIndex.delete(index);

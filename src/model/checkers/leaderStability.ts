@@ -25,7 +25,7 @@ export class LeaderStability {
   private readonly health: HealthHistory;
   /** The current leadership of each replica, by its id; undefined for replicas that do not lead. */
   private readonly leaderships: (Leadership | undefined)[] = [];
-  private excusedTerm = 0;
+  private exemptTerm = 0;
 
   constructor(health: HealthHistory) {
     this.health = health;
@@ -55,7 +55,7 @@ export class LeaderStability {
 
   /** Allows `term` to depose the leaders of older terms without a violation. */
   excuse(term: Term): void {
-    if (term > this.excusedTerm) this.excusedTerm = term;
+    if (term > this.exemptTerm) this.exemptTerm = term;
   }
 
   private checkStepDown(
@@ -66,7 +66,7 @@ export class LeaderStability {
   ): LeaderStabilityViolation | undefined {
     const { longestTimeout } = this.health;
     const since = timeBefore(at, longestTimeout);
-    if (leadership.since > since || leadership.term < this.excusedTerm) return undefined;
+    if (leadership.since > since || leadership.term < this.exemptTerm) return undefined;
     const reachableReplicas = this.health.companyOf(id, since);
     if (!this.health.isMajority(reachableReplicas)) return undefined;
     const onTime = reachableReplicas.filter((replica) => this.health.isOnTime(replica, since));

@@ -58,12 +58,12 @@ export class Liveness {
   /** The current leadership of each replica, by its id; undefined for replicas that do not lead. */
   private readonly leaderships: (Leadership | undefined)[] = [];
   /** The last time at which a leader was connected with a majority and had committed its no-op. */
-  private ledAt: Micros;
+  private lastLedAt: Micros;
   private nextCheckAt: Micros;
 
   constructor(health: HealthHistory, at: Micros = ZERO) {
     this.health = health;
-    this.ledAt = at;
+    this.lastLedAt = at;
     this.nextCheckAt = after(at, health.longestTimeout);
   }
 
@@ -105,7 +105,7 @@ export class Liveness {
     for (const leadership of this.leaderships) if (leadership !== undefined) this.noteLeading(at, leadership);
     const since = timeBefore(at, micros(longestTimeout * TIMEOUTS_IN_SPAN));
     if (since < 0) return undefined;
-    return this.ledAt <= since ? this.nobodyLed(at, since) : this.checkStuckWrite(at, since);
+    return this.lastLedAt <= since ? this.checkMissingLeader(at, since) : this.checkStuckWrite(at, since);
   }
 
   /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
@@ -151,23 +151,23 @@ export class Liveness {
       leadership.changesSeen = changes;
       leadership.connected = this.health.reachesMajority(leadership.id, at);
     }
-    if (leadership.connected) this.ledAt = at;
+    if (leadership.connected) this.lastLedAt = at;
   }
 
-  private excuseSince(since: Micros): string {
+  private exemptionSince(since: Micros): string {
     return this.health.isTooBusy(since, since) ? TOO_BUSY : "";
   }
 
-  private nobodyLed(at: Micros, since: Micros): LivenessViolation | undefined {
+  private checkMissingLeader(at: Micros, since: Micros): LivenessViolation | undefined {
     const majority = this.health.majoritySince(since);
     if (majority === undefined) return undefined;
-    this.ledAt = at;
+    this.lastLedAt = at;
     const majorityNames = majority.map(nameOf).join(", ");
     const missingText = this.leaderships.some((leadership) => leadership?.commits === false)
       ? "a leader that could commit"
       : "a leader";
     const message = `${majorityNames} have been healthy and connected for ${toSeconds(micros(at - since))} s without ${missingText}.`;
-    return { name: "Liveness", since, message, excuse: this.excuseSince(since) };
+    return { name: "Liveness", since, message, excuse: this.exemptionSince(since) };
   }
 
   private checkStuckWrite(at: Micros, since: Micros): LivenessViolation | undefined {
@@ -181,7 +181,7 @@ export class Liveness {
       const waitedSeconds = toSeconds(micros(at - oldest.at));
       const majorityNames = majority.map(nameOf).join(", ");
       const message = `${nameOf(leadership.id)} has led a majority while ${majorityNames} were healthy and connected, but entry ${oldest.index} has not committed for ${waitedSeconds} s.`;
-      return { name: "Liveness", since: oldest.at, message, excuse: this.excuseSince(since) };
+      return { name: "Liveness", since: oldest.at, message, excuse: this.exemptionSince(since) };
     }
     return undefined;
   }

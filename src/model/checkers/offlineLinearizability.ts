@@ -114,7 +114,7 @@ class Search {
   #orderedEnd = 0;
   /** The latest end of an operation that no order could include, and the values that the register may have had then. */
   #blockingEnd: Point | undefined;
-  readonly #heldThere = new Set<State>();
+  readonly #valuesAtBlockingEnd = new Set<State>();
 
   constructor(
     operations: readonly HistoryOperation[],
@@ -148,7 +148,7 @@ class Search {
       if (point !== undefined) this.#noteBlocked(point);
       const last = this.#stack.pop();
       if (last === undefined) return false;
-      this.#takeBack(last);
+      this.#backtrack(last);
       point = readsCurrentValue(last.state, last.operation) ? undefined : last.operation.start?.next;
     }
     return true;
@@ -166,7 +166,7 @@ class Search {
   /** The result after {@link run} has found no order. */
   unexplained(): NonLinearizableResult {
     const { index: _, start: _start, end: _end, ...answer } = present(this.#blockingEnd, "an end in the way").operation;
-    const held = [...this.#heldThere].filter((state) => state !== UNKNOWN);
+    const held = [...this.#valuesAtBlockingEnd].filter((state) => state !== UNKNOWN);
     return { linearizable: false, answer, held };
   }
 
@@ -218,10 +218,10 @@ class Search {
     return this.#numbers.size - 1;
   }
 
-  #takeBack({ operation, state, top }: LinearizedOperation): void {
+  #backtrack({ operation, state, top }: LinearizedOperation): void {
     this.#state = state;
     this.#orderedEnd = top;
-    for (const point of [operation.end, operation.start]) if (point !== undefined) this.#putBack(point);
+    for (const point of [operation.end, operation.start]) if (point !== undefined) this.#relink(point);
     if (operation.end !== undefined) this.#unorderedCount += 1;
   }
 
@@ -231,7 +231,7 @@ class Search {
     if (point.next !== undefined) point.next.before = point.before;
   }
 
-  #putBack(point: Point): void {
+  #relink(point: Point): void {
     if (point.before === undefined) this.#head.next = point;
     else point.before.next = point;
     if (point.next !== undefined) point.next.before = point;
@@ -240,9 +240,9 @@ class Search {
   #noteBlocked(end: Point): void {
     const comparison = this.#blockingEnd === undefined ? 1 : comparePoints(end, this.#blockingEnd);
     if (comparison < 0) return;
-    if (comparison > 0) this.#heldThere.clear();
+    if (comparison > 0) this.#valuesAtBlockingEnd.clear();
     this.#blockingEnd = end;
-    this.#heldThere.add(this.#state);
+    this.#valuesAtBlockingEnd.add(this.#state);
   }
 }
 

@@ -35,7 +35,7 @@ export class UnsafeCommits {
   observe(at: Micros, id: ReplicaId, observed: ObservedState, log: LogView, withdrawnBy: string): void {
     const { role, commitIndex } = observed;
     const slot = slotOf(id);
-    const reason = withdrawnBy === "" ? this.reasonBehind(at, slot, observed.lateBy) : withdrawnBy;
+    const reason = withdrawnBy === "" ? this.lingeringReason(at, slot, observed.lateBy) : withdrawnBy;
     if (withdrawnBy !== "") {
       this.lastReason = withdrawnBy;
       this.isPromised = false;
@@ -51,7 +51,7 @@ export class UnsafeCommits {
   }
 
   /** Why a replica's commits may still be unsafe although the guarantee has returned; otherwise empty. */
-  private reasonBehind(at: Micros, slot: number, lateBy: Micros): string {
+  private lingeringReason(at: Micros, slot: number, queueDelay: Micros): string {
     if (!this.isPromised) {
       this.isPromised = true;
       for (const otherSlot of this.commitIndexes.keys()) this.seenSince.set(otherSlot, NEVER);
@@ -59,7 +59,7 @@ export class UnsafeCommits {
     const since = this.seenSince.get(slot);
     if (since === undefined) return "";
     if (since === NEVER) this.seenSince.set(slot, at);
-    else if (at > since && lateBy === 0) this.seenSince.delete(slot);
+    else if (at > since && queueDelay === 0) this.seenSince.delete(slot);
     return this.seenSince.has(slot) ? this.lastReason : "";
   }
 

@@ -35,12 +35,12 @@ export function worstCaseTimingsOf(
   network: NetworkConfig,
 ): WorstCaseTimings {
   const links = replicaLinks(network);
-  const wayOf = (messageClass: MessageClass) =>
+  const oneWayTimeOf = (messageClass: MessageClass) =>
     after(
       links.map((link) => maxOneWayLatency(link, messageClass)).reduce(later, network.minimumLatency),
       processingCost,
     );
-  const [request, reply] = [wayOf("request"), wayOf("reply")];
+  const [request, reply] = [oneWayTimeOf("request"), oneWayTimeOf("reply")];
   const answer = after(request, reply);
   return { message: later(request, reply), answer, syncedAnswer: after(answer, diskSync) };
 }

@@ -130,14 +130,14 @@ function selectReplica(
 
 function findMessage(state: World, command: Extract<SelectorCommand, { kind: "nextMessage" }>): ResolvedCommand {
   const { from, to, of, action } = command;
-  const isIt = (queued: QueuedInput): queued is InFlightMessage =>
+  const matches = (queued: QueuedInput): queued is InFlightMessage =>
     queued.kind === "message" &&
     queued.from === from &&
     queued.to === to &&
     (of === undefined || queued.message.kind === of);
   let next: InFlightMessage | undefined;
   for (const queued of state.queue.unordered()) {
-    if (isIt(queued) && (next === undefined || comesBefore(queued, next))) next = queued;
+    if (matches(queued) && (next === undefined || comesBefore(queued, next))) next = queued;
   }
   if (next !== undefined) return { command: { kind: "message", flight: next.id, action } };
   const subject = of === undefined ? "No message" : `No ${of}`;

@@ -251,9 +251,9 @@ function followMachines(
 }
 
 function readmitWiped(group: ControllerGroup, machines: Machines): void {
-  const isBack = (address: Address): boolean =>
+  const hasReturned = (address: Address): boolean =>
     readStatus(group, machines, address) === "wiped" && areConnected(machines, group.leader, address);
-  group.wiped = group.wiped.filter((address) => !isBack(address));
+  group.wiped = group.wiped.filter((address) => !hasReturned(address));
 }
 
 /** A majority of members that have restarted needs no vote from one that still waits for the old leader. */
@@ -353,6 +353,6 @@ export function reviewGroup(
   };
   if (vacancy === undefined) return { view, event: resumeEvent };
   const canElect = successor !== undefined;
-  const isNews = previousView?.leader !== undefined || canElect !== (previousView?.election !== undefined);
-  return { view, event: isNews ? { kind: "controllerStopped", member: leader, canElect } : undefined };
+  const hasChanged = previousView?.leader !== undefined || canElect !== (previousView?.election !== undefined);
+  return { view, event: hasChanged ? { kind: "controllerStopped", member: leader, canElect } : undefined };
 }

@@ -33,8 +33,8 @@ export function applyDiskChange(disk: Disk, change: DiskChange): readonly Entry[
   const removed = write(disk, change);
   while (unsynced[0] !== undefined && unsynced[0].syncEndsAt <= beginsAt) unsynced.shift();
   // A snapshot does not change the old array of entries, but starts a new one.
-  const isAnew = disk.entries !== entries;
-  const log = isAnew ? { kept: 0, removed: entries } : { kept: length - removed.length, removed };
+  const isLogReplaced = disk.entries !== entries;
+  const log = isLogReplaced ? { kept: 0, removed: entries } : { kept: length - removed.length, removed };
   unsynced.push({ syncEndsAt: endsAt, before, ...log });
   disk.unsynced = unsynced;
   return removed;

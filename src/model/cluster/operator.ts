@@ -154,8 +154,9 @@ function sendRequestsToLeader(state: ClusterState, group: MembershipGroup): void
 export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "target">, id: ReplicaId): boolean {
   const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
   if (member?.disk.peerDisk !== undefined) {
-    const keepsFor = ({ alive, disk }: Member) => alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;
-    const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.members.some(keepsFor);
+    const hasHintsForIt = ({ alive, disk }: Member) =>
+      alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;
+    const awaitsHints = !state.config.cluster.leaderless?.hintInterval && state.members.some(hasHintsForIt);
     return member.alive && !member.conditions.isStarting && !awaitsHints;
   }
   if (leader === undefined || member?.alive !== true || member.status.leaderId !== leader.id) return false;

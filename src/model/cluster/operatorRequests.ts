@@ -57,8 +57,8 @@ function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Prob
 function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
   const plannedIds = plannedVoters(world);
   const highestId = world.members.length;
-  const tooFew = checkEnoughRemain(world, "voters", unionOf(voters).length);
-  if (tooFew !== undefined) return tooFew;
+  const sizeProblem = checkEnoughRemain(world, "voters", unionOf(voters).length);
+  if (sizeProblem !== undefined) return sizeProblem;
   const removedId = voters.find((id) => id <= highestId && !plannedIds.includes(id));
   if (removedId !== undefined)
     return problem(

@@ -88,10 +88,10 @@ export function mustTransferFirst(cluster: ClusterView, stoppedIds: readonly Rep
 /** True if the cluster has a controller, and a transfer to this replica would only hold up writes. */
 export function cannotBeAppointed(cluster: ClusterView, id: ReplicaId): boolean {
   if (cluster.controller === undefined) return false;
-  const isAble = cluster.members.some(
+  const isAvailable = cluster.members.some(
     (member) => member.id === id && !member.conditions.paused && canStoreWrites(member),
   );
-  return !isAble || lacksController(cluster, id);
+  return !isAvailable || lacksController(cluster, id);
 }
 
 /**

@@ -69,13 +69,13 @@ export function runKeyOf(column: ComparedSettings): string {
 function settingCommandsFor(column: ComparedSettings, cluster: ClusterConfig): readonly Command[] {
   const { writeQuorum, readQuorum } = column;
   const { readPolicy = cluster.readPolicy, stalenessBound = cluster.stalenessBound } = effectiveSettings(column);
-  const isNarrow = tooSmallRegion({ ...cluster, writeQuorum, readQuorum }) !== undefined;
+  const hasTooSmallRegion = tooSmallRegion({ ...cluster, writeQuorum, readQuorum }) !== undefined;
   const hasQuorums = writeQuorum === cluster.writeQuorum && readQuorum === cluster.readQuorum;
   const hasPolicy = readPolicy === cluster.readPolicy && stalenessBound === cluster.stalenessBound;
   const settings = { ...leaderlessConfigOf(cluster), quorumOf: "all" } as const;
   return [
-    ...(isNarrow ? [{ kind: "setLeaderless", settings } as const] : []),
-    ...(hasQuorums && !isNarrow ? [] : [{ kind: "setQuorum", writeQuorum, readQuorum } as const]),
+    ...(hasTooSmallRegion ? [{ kind: "setLeaderless", settings } as const] : []),
+    ...(hasQuorums && !hasTooSmallRegion ? [] : [{ kind: "setQuorum", writeQuorum, readQuorum } as const]),
     ...(hasPolicy ? [] : [{ kind: "setPolicy", readPolicy, stalenessBound } as const]),
   ];
 }

@@ -27,9 +27,9 @@ export class DeferredWorkTracker {
     const startEvent = timer === "work" || timer === "release" ? finishedEvent : event;
     const previous = this.#deferred;
     // After a pause the replica keeps new objects for the same effects, in the same order.
-    const isAnew = previous.length === deferred.length;
+    const isSameLength = previous.length === deferred.length;
     this.#deferred = deferred.map((work, index) => {
-      const existing = previous.find((entry) => entry.kept === work) ?? (isAnew ? previous[index] : undefined);
+      const existing = previous.find((entry) => entry.kept === work) ?? (isSameLength ? previous[index] : undefined);
       return { kept: work, event: existing === undefined ? startEvent : existing.event };
     });
     return finishedEvent;

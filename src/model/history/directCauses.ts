@@ -14,7 +14,7 @@ export type FactOf<Kind extends ClusterEvent["fact"]["kind"]> = Extract<ClusterE
 type CommandOf<Kind extends Command["kind"]> = Extract<Command, { readonly kind: Kind }>;
 
 /** Place of an entry in the log, which is the same on all replicas that have the entry. */
-interface EntryPlace {
+interface EntryPosition {
   readonly term: number;
   readonly logIndex: number;
 }
@@ -25,9 +25,9 @@ export function contentOf<Kind extends MessageSummary["kind"]>(
   kind: Kind,
 ): Extract<MessageSummary, { readonly kind: Kind }> | undefined {
   const content = message?.content;
-  const isIt = (summary: MessageSummary): summary is Extract<MessageSummary, { readonly kind: Kind }> =>
+  const matches = (summary: MessageSummary): summary is Extract<MessageSummary, { readonly kind: Kind }> =>
     summary.kind === kind;
-  return content !== undefined && isIt(content) ? content : undefined;
+  return content !== undefined && matches(content) ? content : undefined;
 }
 
 /** The first fact of the kind `kind` that `event` reported; undefined if there is no such fact. */
@@ -35,8 +35,8 @@ export function factOf<Kind extends ClusterEvent["fact"]["kind"]>(
   event: ChronicleEvent | undefined,
   kind: Kind,
 ): FactOf<Kind> | undefined {
-  const isIt = (fact: ClusterEvent["fact"]): fact is FactOf<Kind> => fact.kind === kind;
-  return event?.facts.map(({ fact }) => fact).find(isIt);
+  const matches = (fact: ClusterEvent["fact"]): fact is FactOf<Kind> => fact.kind === kind;
+  return event?.facts.map(({ fact }) => fact).find(matches);
 }
 
 /** A chronicle with indexes for looking back in time. */
@@ -121,7 +121,7 @@ export class ChronicleIndex {
     limit: ChronicleEvent | Micros,
     predicate: (command: CommandOf<Kind>) => boolean,
   ): ChronicleEvent | undefined {
-    const isOne = (command: { readonly kind: string }): command is CommandOf<Kind> =>
+    const isOfKind = (command: { readonly kind: string }): command is CommandOf<Kind> =>
       kinds.some((kind) => kind === command.kind);
     return this.chronicle.events.findLast((event) => {
       const isEarlier = typeof limit === "number" ? event.at <= limit : this.isBefore(event, limit);
@@ -130,7 +130,7 @@ export class ChronicleIndex {
       return (
         event.trigger.kind === "command" &&
         commandDone !== undefined &&
-        isOne(commandDone.command) &&
+        isOfKind(commandDone.command) &&
         predicate(commandDone.command)
       );
     });
@@ -151,8 +151,8 @@ export class ChronicleIndex {
   }
 
   /** The last event up to and including `limit` in which `replica` stored `entry` in its log. */
-  stored(replica: ReplicaId, entry: EntryPlace, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
-    const isIt = (event: ChronicleEvent) => {
+  stored(replica: ReplicaId, entry: EntryPosition, limit: ChronicleEvent | Micros): ChronicleEvent | undefined {
+    const matches = (event: ChronicleEvent) => {
       const end = event.standing?.logEnd;
       const previousLogEnd = this.standingBefore(event)?.logEnd;
       if (end === undefined || previousLogEnd === undefined || end.logIndex < entry.logIndex) return false;
@@ -162,7 +162,9 @@ export class ChronicleIndex {
       if (appendRequest === undefined) return end.term === entry.term && previousLogEnd.logIndex < entry.logIndex;
       return appendRequest.entries.some(([term, index]) => term === entry.term && index === entry.logIndex);
     };
-    return typeof limit !== "number" && limit.who === replica && isIt(limit) ? limit : this.last(replica, limit, isIt);
+    return typeof limit !== "number" && limit.who === replica && matches(limit)
+      ? limit
+      : this.last(replica, limit, matches);
   }
 
   /** The last event before `limit` in which `replica` learned that entries up to `index` are committed. */

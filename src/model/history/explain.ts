@@ -67,9 +67,9 @@ function firstStep(history: ChronicleIndex, question: WhyQuestion): ExplanationS
       return event === undefined ? undefined : toExplanationStep(history, event);
     }
     case "fact": {
-      const isIt = ({ sequence }: ClusterEvent) => sequence === question.sequence;
-      const event = history.chronicle.events.find(({ facts }) => facts.some(isIt));
-      const fact = event?.facts.find(isIt);
+      const matches = ({ sequence }: ClusterEvent) => sequence === question.sequence;
+      const event = history.chronicle.events.find(({ facts }) => facts.some(matches));
+      const fact = event?.facts.find(matches);
       // A fact that the monitor reports at a full second is filed under the last event before it.
       const message = fact?.at === event?.at ? history.received(event) : undefined;
       return fact === undefined ? undefined : { claim: { kind: "fact", fact }, event, message };

@@ -34,11 +34,11 @@ export function campaignStep(
   isPreVote: boolean,
   limit: ChronicleEvent,
 ): ExplanationStep {
-  const isIt = (event: ChronicleEvent) => {
+  const matches = (event: ChronicleEvent) => {
     const fact = factOf(event, "electionStarted");
     return fact?.term === term && fact.preVote === isPreVote;
   };
-  return factStep(history, history.last(candidate, limit, isIt), "electionStarted");
+  return factStep(history, history.last(candidate, limit, matches), "electionStarted");
 }
 
 /** Steps for the votes that `replica` received from other replicas in `term`. */
@@ -144,11 +144,11 @@ function failedElectionsStep(
   const term = factOf(last, "electionStarted")?.term ?? 0;
   const steps = history.replicas.flatMap((voter): readonly ExplanationStep[] => {
     if (voter === replica) return [];
-    const isIt = (reported: ChronicleEvent) => {
+    const matches = (reported: ChronicleEvent) => {
       const fact = factOf(reported, "voteRefused");
       return fact?.candidate === replica && fact.term === term;
     };
-    const refused = history.last(voter, event, isIt);
+    const refused = history.last(voter, event, matches);
     if (refused !== undefined) return [factStep(history, refused, "voteRefused")];
     return lostBetween(history, replica, voter, last.at, event.at);
   });

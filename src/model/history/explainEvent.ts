@@ -172,8 +172,8 @@ function replicaReasons(
     case "snapshotInstalled": {
       const leader = history.received(event)?.from;
       if (leader === undefined) return [];
-      const isIt = (candidate: ChronicleEvent) => factOf(candidate, "snapshotOffered")?.to === replica;
-      return [factStep(history, history.last(leader, event, isIt), "snapshotOffered")];
+      const matches = (candidate: ChronicleEvent) => factOf(candidate, "snapshotOffered")?.to === replica;
+      return [factStep(history, history.last(leader, event, matches), "snapshotOffered")];
     }
     case "letterKept":
       return explainMissingAck(history, replica, fact.for, event.at);
@@ -209,9 +209,9 @@ const MEMBERSHIP_COMMANDS = [
 
 /** The step for the last membership change that a leader wrote up to `event`. */
 function changeStep(history: ChronicleIndex, event: ChronicleEvent): ExplanationStep {
-  const isIt = (candidate: ChronicleEvent) =>
+  const matches = (candidate: ChronicleEvent) =>
     candidate !== event && history.isBefore(candidate, event) && factOf(candidate, "membersWritten") !== undefined;
-  return factStep(history, history.chronicle.events.findLast(isIt), "membersWritten");
+  return factStep(history, history.chronicle.events.findLast(matches), "membersWritten");
 }
 
 function clientReasons(

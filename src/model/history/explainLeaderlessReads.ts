@@ -54,8 +54,8 @@ function reconstructAnswer(
     .find((value) => value !== undefined);
   const replies = history.chronicle.messages.flatMap((message) => {
     const arrivalEvent = history.event(message.arrivedIn);
-    const isOne = message.to === coordinator && operationOf(message, reply) === operation && operation !== undefined;
-    return isOne && arrivalEvent !== undefined && !history.isBefore(event, arrivalEvent)
+    const isReply = message.to === coordinator && operationOf(message, reply) === operation && operation !== undefined;
+    return isReply && arrivalEvent !== undefined && !history.isBefore(event, arrivalEvent)
       ? [{ arrived: arrivalEvent, from: message.from }]
       : [];
   });

@@ -162,8 +162,8 @@ export function explainLeaderlessLoss(
 
 /** The event in which a deleted item first came back to a disk, from a replica that still had it; else undefined. */
 function findResurrection(history: ChronicleIndex, event: ChronicleEvent, id: string): ChronicleEvent | undefined {
-  const hasChange = ({ peerEffects }: ChronicleEvent, isIt: (change: VersionChange) => boolean) =>
-    peerEffects?.changed.some((change) => change.id === id && isIt(change)) === true;
+  const hasChange = ({ peerEffects }: ChronicleEvent, matches: (change: VersionChange) => boolean) =>
+    peerEffects?.changed.some((change) => change.id === id && matches(change)) === true;
   const restoresItem = (candidate: ChronicleEvent) =>
     candidate.who !== undefined &&
     history.received(candidate)?.carries !== undefined &&

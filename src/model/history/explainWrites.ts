@@ -81,8 +81,8 @@ function explainLostReplication(
   const lostMessages = history.chronicle.messages.filter(
     (message) => message.from === from && message.lost !== undefined && carriesEntry(message, version),
   );
-  const hadIt = (id: ReplicaId) => history.stored(id, version, event) !== undefined;
-  const to = history.replicas.filter((id) => lostMessages.some((message) => message.to === id) && !hadIt(id));
+  const hadEntry = (id: ReplicaId) => history.stored(id, version, event) !== undefined;
+  const to = history.replicas.filter((id) => lostMessages.some((message) => message.to === id) && !hadEntry(id));
   const message = lostMessages.findLast((candidate) => to.some((id) => id === candidate.to));
   if (message === undefined || from === undefined || !isReplica(from)) return [];
   return [

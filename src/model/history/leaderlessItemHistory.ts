@@ -64,14 +64,14 @@ export class ItemHistory {
 
   /** The item's versions on the disk of `replica` right after the event or time `at`; undefined if not known. */
   held(replica: ReplicaId, at: ChronicleEvent | Micros): readonly Version[] | undefined {
-    const isUntil = (event: ChronicleEvent) =>
+    const isUpToLimit = (event: ChronicleEvent) =>
       typeof at === "number" ? event.at <= at : event === at || this.past.isBefore(event, at);
     const replicaChanges = this.#changes.filter((change) => change.who === replica);
-    const last = replicaChanges.findLast(({ event }) => isUntil(event));
+    const last = replicaChanges.findLast(({ event }) => isUpToLimit(event));
     const wipeEvent = this.past.lastFault(["wipe"], replica, at);
     if (wipeEvent !== undefined && (last === undefined || this.past.isBefore(last.event, wipeEvent))) return [];
     // The first later change says what the disk held until then.
-    return last?.after ?? replicaChanges.find(({ event }) => !isUntil(event))?.before;
+    return last?.after ?? replicaChanges.find(({ event }) => !isUpToLimit(event))?.before;
   }
 
   /** Replicas that held `version` right after the event or time `at`. */

@@ -51,13 +51,13 @@ export function readRemedies(
   const quorumReplicas = quorumReplicasFor(cluster, reader);
   // Writes of another region arrive a while later, whatever the settings are.
   if (by !== undefined && !quorumReplicas.includes(by)) return [];
-  const isWide =
+  const doQuorumsOverlap =
     findSmallestQuorum(cluster, copies) + findSmallestQuorum(cluster, cluster.readQuorum) > quorumReplicas.length;
-  const wide = isWide ? [] : overlapRemedy(cluster, quorumReplicas.length);
+  const wide = doQuorumsOverlap ? [] : overlapRemedy(cluster, quorumReplicas.length);
   const isRepaired = leaderlessConfigOf(cluster).readRepair === "blocking";
   if (!wasRead || isRepaired) return wide;
   // Blocking read repair leaves the write on W replicas. The second read only has to ask one of those.
-  if (isWide) return [{ kind: "blockingRepair", replicas: undefined }];
+  if (doQuorumsOverlap) return [{ kind: "blockingRepair", replicas: undefined }];
   return wide.length === 0 ? [] : [{ kind: "blockingRepair", replicas: quorumReplicas.length }];
 }
 
@@ -68,15 +68,15 @@ export function stampRemedies(
   writeQuorum: number,
   isClockWrong: boolean,
 ): readonly Remedy[] {
-  const isWide =
+  const doQuorumsOverlap =
     findSmallestQuorum(cluster, writeQuorum) + findSmallestQuorum(cluster, cluster.readQuorum) > cluster.replicaCount;
   // A coordinator that asks only its own region does not hear of writes that another region accepted.
   const canHear = quorumReplicasFor(cluster, coordinator).length === cluster.replicaCount;
-  const isAsked = asksBeforeWriting(cluster) && isWide;
-  const canAsk = canHear && !isAsked && (isWide || overlapRemedy(cluster, cluster.replicaCount).length > 0);
+  const isAsked = asksBeforeWriting(cluster) && doQuorumsOverlap;
+  const canAsk = canHear && !isAsked && (doQuorumsOverlap || overlapRemedy(cluster, cluster.replicaCount).length > 0);
   return [
     ...(isClockWrong ? [{ kind: "rightClocks" } as const] : []),
-    ...(canAsk ? [{ kind: "askBeforeWriting", overlap: !isWide } as const] : []),
+    ...(canAsk ? [{ kind: "askBeforeWriting", overlap: !doQuorumsOverlap } as const] : []),
   ];
 }
 

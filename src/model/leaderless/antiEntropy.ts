@@ -93,18 +93,20 @@ export function handleCompareTrees(context: StepContext, from: ReplicaId, { leav
 export function handleTreesDiffer(context: StepContext, from: ReplicaId, { leaves, held }: TreesDiffer): void {
   const remoteById = new Map<string, HeldVersion[]>();
   for (const entry of held) remoteById.set(entry[0], [...(remoteById.get(entry[0]) ?? []), entry]);
-  const lackedThere: StoredVersion[] = [];
+  const missingRemotely: StoredVersion[] = [];
   for (const id of [...itemIdsInLeaves(context, leaves).values()].flat()) {
     const remoteVersions = remoteById.get(id) ?? [];
     const newest = remoteVersions[remoteVersions.length - 1];
     for (const stored of getVersions(context.state, id)) {
       if (remoteVersions.some(([, version]) => compareVersions(version, stored.version) === 0)) continue;
-      if (newest === undefined || isWorthSending(context, stored, newest)) lackedThere.push(stored);
+      if (newest === undefined || isWorthSending(context, stored, newest)) missingRemotely.push(stored);
     }
   }
-  const lackedHere = [...remoteById.values()].flat().filter(([id, version]) => isMissingLocally(context, id, version));
-  sendVersions(context, from, lackedThere);
-  const ids = [...new Set(lackedHere.map(([id]) => id))].slice(0, MAX_VERSIONS_PER_ROUND);
+  const missingLocally = [...remoteById.values()]
+    .flat()
+    .filter(([id, version]) => isMissingLocally(context, id, version));
+  sendVersions(context, from, missingRemotely);
+  const ids = [...new Set(missingLocally.map(([id]) => id))].slice(0, MAX_VERSIONS_PER_ROUND);
   if (ids.length > 0) send(context, from, { kind: "sendVersions", ids });
 }
 

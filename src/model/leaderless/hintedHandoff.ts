@@ -38,21 +38,21 @@ export function storeHints(context: StepContext, absentReplicas: readonly Replic
     if (!state.hints.some((hint) => hint.to === to)) report(context, { kind: "letterKept", for: to });
   }
   const { maxHints = DEFAULT_MAX_HINTS } = leaderlessConfigOf(state.config);
-  const tooMany = Math.max(0, state.hints.length + newHints.length - maxHints);
-  changeHints(context, newHints, state.hints.slice(0, tooMany));
+  const excessCount = Math.max(0, state.hints.length + newHints.length - maxHints);
+  changeHints(context, newHints, state.hints.slice(0, excessCount));
 }
 
-/** Sends the hints that were stored for a replica by `keptBy`, unless they are already in flight. */
-export function replayHints(context: StepContext, from: ReplicaId, keptBy = NEVER): void {
+/** Sends the hints that were stored for a replica by `storedBefore`, unless they are already in flight. */
+export function replayHints(context: StepContext, from: ReplicaId, storedBefore = NEVER): void {
   const { state, at } = context;
   if (state.hints.length === 0) return;
   const handoff = state.handing.get(from);
   if (handoff !== undefined && handoff.until > at) return;
-  const hints = state.hints.filter(({ to, keptAt }) => to === from && keptAt <= keptBy);
+  const hints = state.hints.filter(({ to, keptAt }) => to === from && keptAt <= storedBefore);
   const newest = hints.at(-1);
   if (newest === undefined) return;
   // A confirmation covers the hints up to its id, so the id must be below the hints that stay.
-  const operation = keptBy === NEVER ? nextOperationNumber(state) : newest.number;
+  const operation = storedBefore === NEVER ? nextOperationNumber(state) : newest.number;
   state.handing.set(from, { operation, until: after(at, COORDINATION_TIMEOUT) });
   send(context, from, { kind: "store", operation, reason: "letter", versions: hints.map(({ stored }) => stored) });
 }

@@ -2,7 +2,7 @@
 import type { Latency } from "../protocol/report.ts";
 
 /** The smallest value that at least `quantile` (from 0 to 1) of the `sorted` values do not exceed: the nearest rank. */
-function rank(sorted: Float64Array, quantile: number): number | null {
+function nearestRankQuantile(sorted: Float64Array, quantile: number): number | null {
   // The position is rounded, since 0.999 * 1,000 is a little more than 999 in binary.
   const position = Math.ceil(Math.round(quantile * sorted.length * 1e6) / 1e6) - 1;
   return sorted[Math.max(0, position)] ?? null;
@@ -15,10 +15,10 @@ export function quantilesOf(values: readonly number[]): Latency {
   return {
     count: sorted.length,
     mean: sorted.length === 0 ? null : sum / sorted.length,
-    p50: rank(sorted, 0.5),
-    p90: rank(sorted, 0.9),
-    p99: rank(sorted, 0.99),
-    p999: rank(sorted, 0.999),
+    p50: nearestRankQuantile(sorted, 0.5),
+    p90: nearestRankQuantile(sorted, 0.9),
+    p99: nearestRankQuantile(sorted, 0.99),
+    p999: nearestRankQuantile(sorted, 0.999),
     max: sorted[sorted.length - 1] ?? null,
   };
 }
@@ -36,10 +36,12 @@ export function toHistogram(values: readonly number[]): Histogram {
   return [...countByValue].sort(([a], [b]) => a - b).flat();
 }
 
-/** The smallest value that at least `quantile` (from 0 to 1) of all values in `spreads` do not exceed; null if none. */
-export function quantileOf(spreads: readonly Histogram[], quantile: number): number | null {
+/**
+ * The smallest value that at least `quantile` (from 0 to 1) of all values in `histograms` do not exceed; null if none.
+ */
+export function quantileOf(histograms: readonly Histogram[], quantile: number): number | null {
   const countByValue = new Map<number, number>();
-  for (const spread of spreads) {
+  for (const spread of histograms) {
     for (let offset = 0; offset < spread.length; offset += 2) {
       const [value = 0, count = 0] = [spread[offset], spread[offset + 1]];
       countByValue.set(value, (countByValue.get(value) ?? 0) + count);

@@ -19,15 +19,15 @@ type Refusal = { readonly retryIndex: LogIndex; readonly needsSnapshot: boolean 
 function refusalOf(context: StepContext, request: AppendEntries): Refusal | undefined {
   const { log } = context.state;
   const { prevLogIndex, prevLogTerm } = request;
-  const base = log.snapshot.lastIncludedIndex;
+  const snapshotIndex = log.snapshot.lastIncludedIndex;
   // An empty disk has no log that could be continued, and after damage the log cannot be trusted.
-  if (base === BLANK_SNAPSHOT_INDEX) return { retryIndex: logIndex(1), needsSnapshot: true };
+  if (snapshotIndex === BLANK_SNAPSHOT_INDEX) return { retryIndex: logIndex(1), needsSnapshot: true };
   const end = lastLogIndex(log);
   if (prevLogIndex > end) return { retryIndex: logIndex(end + 1), needsSnapshot: false };
   // Entries that are part of the snapshot cannot be compared, but later ones can.
-  if (prevLogIndex < base) return { retryIndex: logIndex(base + 1), needsSnapshot: false };
+  if (prevLogIndex < snapshotIndex) return { retryIndex: logIndex(snapshotIndex + 1), needsSnapshot: false };
   if (termAt(log, prevLogIndex) === prevLogTerm) return undefined;
-  if (prevLogIndex === base) return { retryIndex: logIndex(base + 1), needsSnapshot: true };
+  if (prevLogIndex === snapshotIndex) return { retryIndex: logIndex(snapshotIndex + 1), needsSnapshot: true };
   return { retryIndex: firstIndexOfTerm(log, prevLogIndex), needsSnapshot: false };
 }
 

@@ -53,12 +53,12 @@ function isCurrent({ from, journal: { insertions } }: Plan, { items }: ItemStore
 export function applyIndexSetting(searcher: Searcher): void {
   const { config, id } = searcher;
   const store = searchedStoreOf(searcher);
-  const isOn = indexSettingsOf(config, id) !== undefined;
-  if (isOn && store.journal === undefined) {
+  const isIndexEnabled = indexSettingsOf(config, id) !== undefined;
+  if (isIndexEnabled && store.journal === undefined) {
     const { insertions, rng } = plannedJournal(store, searcher.rng);
     plans.delete(store);
     store.journal = { insertions: insertions.slice(), rng: { ...rng } };
-  } else if (!isOn && store.journal !== undefined) store.journal = undefined;
+  } else if (!isIndexEnabled && store.journal !== undefined) store.journal = undefined;
 }
 
 /**
@@ -106,7 +106,7 @@ export function measureIndexSize(searcher: Searcher): IndexSize | undefined {
   return indexedItems && indexCounts(indexedItems);
 }
 
-const NOTHING_TO_DO: IndexProgress = { done: 0, total: 0 };
+const NO_PROGRESS_NEEDED: IndexProgress = { done: 0, total: 0 };
 
 function progressOf(journal: Journal, index: SearchIndexConfig): IndexProgress {
   const total = journal.insertions.length;
@@ -117,7 +117,7 @@ function progressOf(journal: Journal, index: SearchIndexConfig): IndexProgress {
 export function indexProgress(searcher: Searcher): IndexProgress {
   const { journal } = searchedStoreOf(searcher);
   const index = indexSettingsOf(searcher.config, searcher.id);
-  return index === undefined || journal === undefined ? NOTHING_TO_DO : progressOf(journal, index);
+  return index === undefined || journal === undefined ? NO_PROGRESS_NEEDED : progressOf(journal, index);
 }
 
 /**
@@ -128,7 +128,7 @@ export function advanceIndex(searcher: Searcher, limit: number, upcomingConfig?:
   const { config, id } = searcher;
   const store = searchedStoreOf(searcher);
   const index = indexSettingsOf({ searchIndex: upcomingConfig ?? config.searchIndex }, id);
-  if (index === undefined) return NOTHING_TO_DO;
+  if (index === undefined) return NO_PROGRESS_NEEDED;
   const journal = store.journal ?? plannedJournal(store, searcher.rng);
   advanceGraph(journal, index, limit, graphOwner(id, config.shard));
   return progressOf(journal, index);

@@ -23,11 +23,11 @@ export function processInput<State extends MachineState>(
   at: Micros,
 ): readonly Effect[] {
   const effects = takeInput(program, state, input, at);
-  state.lateBy = lateBy(state, at);
+  state.lateBy = queueDelay(state, at);
   return effects;
 }
 
-function lateBy({ inbox, busyUntil }: MachineState, at: Micros): Micros {
+function queueDelay({ inbox, busyUntil }: MachineState, at: Micros): Micros {
   const first = inbox[0];
   if (first !== undefined) return micros(later(busyUntil, at) - first.at);
   return busyUntil > at ? micros(busyUntil - at) : ZERO;

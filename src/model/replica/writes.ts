@@ -21,9 +21,9 @@ function rejoin(context: StepContext, client: Address, requestId: RequestId, ver
   const { writers } = state;
   writers.set(version.logIndex, { client, requestId, term: version.term });
   // Clients are acknowledged in the order of their entries.
-  const inOrder = [...writers].sort((a, b) => a[0] - b[0]);
+  const sortedWriters = [...writers].sort((a, b) => a[0] - b[0]);
   writers.clear();
-  for (const [index, writer] of inOrder) writers.set(index, writer);
+  for (const [index, writer] of sortedWriters) writers.set(index, writer);
   advanceCommitIndex(context);
 }
 

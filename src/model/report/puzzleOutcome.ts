@@ -47,6 +47,12 @@ export function evaluatePuzzle(
   const isReached = meetsGoal(readings.at(-1));
   const moves = movesIn(inputs).length;
   const mayBeLate = !isReached && moves > 0 && isOverloadPuzzle(rules);
-  const lateBy = mayBeLate ? findLateRecovery(run, until, (at) => meetsGoal(readAt(at))) : undefined;
-  return { readings, moves, foul: ruleViolation, isSolved: isReached && ruleViolation === undefined, lateBy };
+  const extraTimeNeeded = mayBeLate ? findLateRecovery(run, until, (at) => meetsGoal(readAt(at))) : undefined;
+  return {
+    readings,
+    moves,
+    foul: ruleViolation,
+    isSolved: isReached && ruleViolation === undefined,
+    lateBy: extraTimeNeeded,
+  };
 }

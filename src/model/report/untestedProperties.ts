@@ -27,11 +27,11 @@ function needsEveryCase(reason: string, advice: string): GapFinder {
   return ({ coverage }, name) => (coverage.skipped.has(name) ? { kind: "undecided", reason, advice } : undefined);
 }
 
-const RUN_ON = 'End the faults, and raise "until".';
-const READ_MORE = 'Raise workload.readsPerSecond, workload.writesPerSecond or "until".';
+const RUN_LONGER_ADVICE = 'End the faults, and raise "until".';
+const READ_MORE_ADVICE = 'Raise workload.readsPerSecond, workload.writesPerSecond or "until".';
 
 const needsLeader: GapFinder = ({ coverage }) =>
-  coverage.hadLeader ? undefined : { kind: "noCase", reason: "there was never a leader", advice: RUN_ON };
+  coverage.hadLeader ? undefined : { kind: "noCase", reason: "there was never a leader", advice: RUN_LONGER_ADVICE };
 
 /** Every answered read of an item is a case of linearizability. */
 const needsRead: GapFinder = ({ coverage }) =>
@@ -42,7 +42,7 @@ const needsRead: GapFinder = ({ coverage }) =>
 const findPendingWriteLosses: GapFinder = (_verdicts, _name, state) =>
   computeLosses(state, monitorOf(state)).count === 0
     ? undefined
-    : { kind: "undecided", reason: "lost writes have yet to be rolled back", advice: RUN_ON };
+    : { kind: "undecided", reason: "lost writes have yet to be rolled back", advice: RUN_LONGER_ADVICE };
 
 const findPendingDirtyReads: GapFinder = ({ readVersions }, _name, state) =>
   readVersions.everyVersion(createSurvivalTest(state, monitorOf(state).truth))
@@ -55,7 +55,7 @@ const findPendingDirtyReads: GapFinder = ({ readVersions }, _name, state) =>
 
 const findStall: GapFinder = ({ health }, _name, state, canServe) =>
   !canServe || (health.controller?.isStalled(state) ?? health.liveness.isStalled(state.now))
-    ? { kind: "undecided", reason: "the run ended while no leader could commit", advice: RUN_ON }
+    ? { kind: "undecided", reason: "the run ended while no leader could commit", advice: RUN_LONGER_ADVICE }
     : undefined;
 
 const findDivergence: GapFinder = (_verdicts, _name, state) => {
@@ -83,12 +83,12 @@ const GAP_FINDERS: Readonly<Record<VerdictName, readonly GapFinder[]>> = {
   Liveness: [findStall, needsLeader],
   LeaderStability: [needsLeader],
   LeaseSafety: [needsCase("there was no automatic failover", "Isolate the leader until the controller replaces it.")],
-  ReadYourWrites: [needsRead, needsCase("no client read an item that it had written", READ_MORE)],
-  MonotonicReads: [needsRead, needsCase("no client read an item twice", READ_MORE)],
-  FreshReads: [needsRead, needsCase("no item was read after a write", READ_MORE)],
-  ReadYourWritesInRegion: [needsRead, needsCase("no client read its own write in the same region", READ_MORE)],
-  MonotonicReadsInRegion: [needsRead, needsCase("no client read an item twice in one region", READ_MORE)],
-  FreshReadsInRegion: [needsRead, needsCase("no item was read after a write in the same region", READ_MORE)],
+  ReadYourWrites: [needsRead, needsCase("no client read an item that it had written", READ_MORE_ADVICE)],
+  MonotonicReads: [needsRead, needsCase("no client read an item twice", READ_MORE_ADVICE)],
+  FreshReads: [needsRead, needsCase("no item was read after a write", READ_MORE_ADVICE)],
+  ReadYourWritesInRegion: [needsRead, needsCase("no client read its own write in the same region", READ_MORE_ADVICE)],
+  MonotonicReadsInRegion: [needsRead, needsCase("no client read an item twice in one region", READ_MORE_ADVICE)],
+  FreshReadsInRegion: [needsRead, needsCase("no item was read after a write in the same region", READ_MORE_ADVICE)],
   NoDirtyReads: [
     findPendingDirtyReads,
     needsEveryCase("a rollback reached further back than the checker remembers", "Shorten the faults."),

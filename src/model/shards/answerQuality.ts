@@ -106,12 +106,12 @@ export function checkMergedAnswer(
   k: number,
   unqueriedShards: readonly UnaskedShard[] = [],
 ): Pick<Required<MergedAnswer>, "neighbours" | "missing" | "truth" | "recall"> {
-  const judgedOf = (shard: number) => parts.find((part) => part.shard === shard)?.judged;
-  const answerOf = (shard: number) => judgedOf(shard)?.answer;
+  const answerCheckOf = (shard: number) => parts.find((part) => part.shard === shard)?.judged;
+  const answerOf = (shard: number) => answerCheckOf(shard)?.answer;
   const judgedResults = neighbours.map((result): JudgedInShard => {
     const answer = answerOf(result.shard);
     if (includesItem(answer?.outdated, result.id))
-      return { ...result, fault: "outdated", now: judgedOf(result.shard)?.now.get(result.id) };
+      return { ...result, fault: "outdated", now: answerCheckOf(result.shard)?.now.get(result.id) };
     return includesItem(answer?.ghosts, result.id) ? { ...result, fault: "ghost" } : result;
   });
   const queriedShards = parts.map(({ shard, judged }) => ({ shard, neighbours: judged.best }));
@@ -131,8 +131,8 @@ export function checkMergedAnswer(
   ).length;
   // If an item is missing without a reason of its own, a wrong item is in its place.
   const wrongCount = judgedResults.filter(({ id, fault }) => fault !== undefined && !includesItem(expected, id)).length;
-  const pushedOut = Math.min(wrongCount, absentItems.length - missing.length);
+  const displacedCount = Math.min(wrongCount, absentItems.length - missing.length);
   const recall =
-    expected.length === 0 ? 1 : (expected.length - missing.length - outdatedCount - pushedOut) / expected.length;
+    expected.length === 0 ? 1 : (expected.length - missing.length - outdatedCount - displacedCount) / expected.length;
   return { neighbours: judgedResults, missing, truth: expected.map(({ id, shard }) => ({ id, shard })), recall };
 }

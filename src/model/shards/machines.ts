@@ -60,8 +60,11 @@ export function admitMachine(state: MachinesState): void {
   const [neighbour = id] = isNamed ? [] : sideToJoin(network.groups, machineIds);
   const withNewMachine = (group: readonly Address[]) =>
     group.includes(neighbour) && !isNamed ? [...group, id] : group;
-  const divisions = network.divisions.map((division) => ({ ...division, groups: division.groups.map(withNewMachine) }));
-  replaceDisconnections(network, { ...network, divisions });
+  const partitions = network.divisions.map((division) => ({
+    ...division,
+    groups: division.groups.map(withNewMachine),
+  }));
+  replaceDisconnections(network, { ...network, divisions: partitions });
   const running = machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map((machine) => machine.id);
   state.config = { ...state.config, shards: withMachine(state.config.shards, id, running) };
   state.lastMachine = id;

@@ -58,9 +58,9 @@ export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[
     hosts.map((machine, slot) => machinesOfShard(targetTable, shard)[slot] ?? machine),
   );
   state.wanted = deepEqual(plannedTable, table) ? table : plannedTable;
-  const isInVain = ({ shard, copy, to, phase }: Move) =>
+  const isObsolete = ({ shard, copy, to, phase }: Move) =>
     phase !== "stopped" && machinesOfShard(state.wanted, shard)[slotOf(copy)] !== to;
-  return moves.filter(isInVain).flatMap((move) => cancelMove(sharded, move, false));
+  return moves.filter(isObsolete).flatMap((move) => cancelMove(sharded, move, false));
 }
 
 /** Cancels a move. With `startsAgain`, a replica that had stopped for the move is restarted. */
@@ -113,8 +113,8 @@ export function nextMoveAt({ state, clusters }: ShardedWorld): Micros {
   // If nothing happened for a while, the time may have passed.
   const next = moves.reduce((first, { nextAt }) => earlier(first, later(nextAt, now)), NEVER);
   if (next === NEVER || !moves.every(({ isWaiting }) => isWaiting)) return next;
-  const isStill = clusters.every((cluster) => earlier(nextEventAt(cluster), nextScheduledFaultAt(cluster)) === NEVER);
-  return isStill && nextOperationAt(workload) === NEVER ? NEVER : next;
+  const isIdle = clusters.every((cluster) => earlier(nextEventAt(cluster), nextScheduledFaultAt(cluster)) === NEVER);
+  return isIdle && nextOperationAt(workload) === NEVER ? NEVER : next;
 }
 
 /** Continues the moves that are due. Everything before this instant must have happened in every shard. */

@@ -85,15 +85,15 @@ export function beginMove(sharded: ShardedWorld, route: Pick<ReplicaMove, "shard
 export function continueMove(sharded: ShardedWorld, move: Move): readonly LifecycleRequest[] {
   const { state, clusters } = sharded;
   const cluster = present(clusters[move.shard], "a shard");
-  const isThere = move.underWay !== undefined;
+  const hasChunkArrived = move.underWay !== undefined;
   move.left -= move.underWay ?? 0;
   move.underWay = undefined;
   move.isWaiting = false;
   if (!canTransfer(state, move)) return scheduleCheck(state, move);
   if (move.phase === "stopped")
-    return isThere ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.left);
+    return hasChunkArrived ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.left);
   const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
-  const wasLost = move.phase === "copies" && !isThere;
+  const wasLost = move.phase === "copies" && !hasChunkArrived;
   if (!move.isCopied || wasLost || move.left > chunk) {
     move.phase = "copies";
     if (state.config.cluster.copying === "pipelined") return sendWindow(state, move);

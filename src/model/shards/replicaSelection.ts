@@ -60,11 +60,11 @@ function responsiveReplicas(
   return replicaIds(known.length).filter((replica) => {
     const { until, silences, isVoter, isDown } = present(known[slotOf(replica)], "a copy that the client knows");
     if (until > now || !isVoter || isDown) return false;
-    const isDoubtful = silences > 0;
-    if (isDoubtful && askAgainAfter > 0 && inHand.credit < READS_PER_HEDGE) return false;
+    const hasBeenSilent = silences > 0;
+    if (hasBeenSilent && askAgainAfter > 0 && inHand.credit < READS_PER_HEDGE) return false;
     return !open.some(({ ask, awaiting, target, sentAt }) => {
       if (ask.kind === "write" || !awaiting || target !== replica) return false;
-      return isDoubtful || (askAgainAfter > 0 && after(sentAt, askAgainAfter) <= now);
+      return hasBeenSilent || (askAgainAfter > 0 && after(sentAt, askAgainAfter) <= now);
     });
   });
 }

@@ -61,7 +61,7 @@ function describeVisits(graph: HnswGraph, visits: readonly Visit[], isLiving: (i
 }
 
 /** A link that leads both ways is listed once. */
-function listLowestLinks(graph: HnswGraph): SearchPath["graph"] {
+function listBaseLayerLinks(graph: HnswGraph): SearchPath["graph"] {
   if (graph.size * graph.shape.m > MAX_GRAPH_LINKS) return undefined;
   const lists = Array.from({ length: graph.size }, (_, node) => graph.neighbours(node, 0));
   return lists.flatMap((neighbours, from) =>
@@ -85,12 +85,12 @@ export function stepsOfSearch(
   const visits: Visit[] = [];
   const { nodes, looked } = graph.search(query, ef, isLiving, visits);
   const steps = describeVisits(graph, visits, isLiving);
-  const resultIds = inOrder(graph, nodes, k).map(({ item }) => item.id);
-  return { ef, layers: graph.layerSizes(), graph: listLowestLinks(graph), steps, looked, found: resultIds };
+  const resultIds = topKItems(graph, nodes, k).map(({ item }) => item.id);
+  return { ef, layers: graph.layerSizes(), graph: listBaseLayerLinks(graph), steps, looked, found: resultIds };
 }
 
 /** The items of the best `k` nodes, by score, then by id. */
-function inOrder(graph: HnswGraph, nodes: GraphAnswer["nodes"], k: number): ScoredItem[] {
+function topKItems(graph: HnswGraph, nodes: GraphAnswer["nodes"], k: number): ScoredItem[] {
   const scoredItems = nodes.map(({ node, score }) => ({ item: graph.insertion(node).item, score }));
   return scoredItems.sort((a, b) => (isBetter(a, b) ? -1 : 1)).slice(0, k);
 }
@@ -100,5 +100,5 @@ export function approximateNearest(indexedItems: IndexedItems, query: Embedding,
   const graph = buildGraphUnlessExact(indexedItems, k);
   if (graph === undefined) return undefined;
   const { nodes } = graph.search(query, searchBreadth(indexedItems.index, k), ({ id }) => indexedItems.items.has(id));
-  return inOrder(graph, nodes, k);
+  return topKItems(graph, nodes, k);
 }

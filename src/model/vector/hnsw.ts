@@ -132,8 +132,8 @@ export class HnswGraph {
    */
   follow(journal: readonly Insertion[], limit: number): boolean {
     const prefixLength = this.#commonPrefixLength(journal);
-    while (this.size > prefixLength) this.#takeBack();
-    while (this.size < prefixLength) this.#doAgain();
+    while (this.size > prefixLength) this.#undoInsertion();
+    while (this.size < prefixLength) this.#redoInsertion();
     for (let added = 0; added < limit && this.size < journal.length; added += 1) {
       this.#insert(present(journal[this.size], "an insertion to come"));
     }
@@ -161,7 +161,7 @@ export class HnswGraph {
     return low;
   }
 
-  #takeBack(): void {
+  #undoInsertion(): void {
     const node = this.size - 1;
     const { change, entryBefore, superseded } = present(this.#steps[node - this.#floor], "a step to take back");
     this.#links.takeBack(change);
@@ -171,7 +171,7 @@ export class HnswGraph {
     else this.#newest.set(id, superseded);
   }
 
-  #doAgain(): void {
+  #redoInsertion(): void {
     const node = this.size;
     this.#links.doAgain(present(this.#steps[node - this.#floor], "a step to do again").change);
     this.#newest.set(this.insertion(node).item.id, node);

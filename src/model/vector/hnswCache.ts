@@ -10,10 +10,10 @@ import { HnswGraph, type HnswParams } from "./hnsw.ts";
 import { type Insertion, isSameInsertion, type Journal } from "./hnswInsertionLog.ts";
 
 /** Number of graphs that stay in memory for each owner, whatever their size: enough for two branches of a run. */
-const KEPT_ALWAYS = 2;
+const MIN_GRAPHS_PER_OWNER = 2;
 /** Maximum number of graphs for each owner. A new graph begins each time a journal is rewritten. */
-const KEPT_AT_MOST = 4;
-/** Memory of all graphs together, in bytes, above which each owner keeps only {@link KEPT_ALWAYS} graphs. */
+const MAX_GRAPHS_PER_OWNER = 4;
+/** Memory of all graphs together, in bytes, above which each owner keeps only {@link MIN_GRAPHS_PER_OWNER} graphs. */
 const MAX_CACHE_BYTES = 16 * 1_024 * 1_024;
 
 /** The number of the replica for which a graph is kept, or `NO_OWNER`. */
@@ -58,7 +58,7 @@ function markUsed(entry: CachedGraph): void {
   // The least recently used graph comes first.
   cachedGraphs = cachedGraphs.filter(({ owner, graph }) => {
     const count = countByOwner.get(owner) ?? 0;
-    if (count <= KEPT_ALWAYS || (count <= KEPT_AT_MOST && bytes <= MAX_CACHE_BYTES)) return true;
+    if (count <= MIN_GRAPHS_PER_OWNER || (count <= MAX_GRAPHS_PER_OWNER && bytes <= MAX_CACHE_BYTES)) return true;
     countByOwner.set(owner, count - 1);
     bytes -= graph.bytes;
     return false;

@@ -71,7 +71,7 @@ export class ItemMatrix {
     const topK = new TopK(k);
     const candidateRows = this.#candidates(k);
     if (candidateRows === undefined) this.#offerAll(topK);
-    else this.#offerSome(candidateRows, topK);
+    else this.#offerRows(candidateRows, topK);
     return topK.inOrder();
   }
 
@@ -96,7 +96,7 @@ export class ItemMatrix {
     this.#scoredCount = items.length;
   }
 
-  #offerSome(rows: readonly number[], topK: TopK): void {
+  #offerRows(rows: readonly number[], topK: TopK): void {
     const offset = this.#results;
     for (const row of rows) {
       this.#kernel.score(0, this.#stride * (row + 1), this.#stride, 1, offset);

@@ -82,7 +82,7 @@ export class RowQuantizer {
     const steps = scale === 0 ? 0 : 1 / scale;
     // Two sums let the processor work in parallel. Adding 0.5 and truncating is faster than `Math.round`.
     let squaredError = 0;
-    let missedToo = 0;
+    let secondSquaredError = 0;
     for (let next = 0; next < this.#length; next += 2) {
       const first = numbers[from + next] ?? 0;
       const second = numbers[from + next + 1] ?? 0;
@@ -91,9 +91,9 @@ export class RowQuantizer {
       codes[offset + next] = code;
       codes[offset + next + 1] = secondCode;
       squaredError += (first - scale * code) * (first - scale * code);
-      missedToo += (second - scale * secondCode) * (second - scale * secondCode);
+      secondSquaredError += (second - scale * secondCode) * (second - scale * secondCode);
     }
-    const error = Math.sqrt(squaredError + missedToo);
+    const error = Math.sqrt(squaredError + secondSquaredError);
     this.#scales[row] = scale;
     const errorBound = (error + this.#slack * (norm + error)) * ROUND_UP + MIN_FLOAT;
     this.#errors[row] = norm <= MAX_NORM ? errorBound : Number.POSITIVE_INFINITY;
@@ -103,16 +103,16 @@ export class RowQuantizer {
   #measure(numbers: Float32Array, from: number): { readonly peak: number; readonly norm: number } {
     let peak = 0;
     let squares = 0;
-    let squaresToo = 0;
+    let secondSquares = 0;
     for (let next = from; next < from + this.#length; next += 2) {
       const first = numbers[next] ?? 0;
       const second = numbers[next + 1] ?? 0;
       if (Math.abs(first) > peak) peak = Math.abs(first);
       if (Math.abs(second) > peak) peak = Math.abs(second);
       squares += first * first;
-      squaresToo += second * second;
+      secondSquares += second * second;
     }
-    return { peak, norm: Math.sqrt(squares + squaresToo) };
+    return { peak, norm: Math.sqrt(squares + secondSquares) };
   }
 }
 

@@ -13,13 +13,13 @@ const CODES_PER_NUMBER = 4;
 const QUERY_CODES_PER_NUMBER = 2;
 
 /** A search uses the rounded rows only if they leave at most one row in eight: scoring more is no faster. */
-const WORTH_IT = 8;
+const MIN_PRUNING_FACTOR = 8;
 
 /** Maximum number of numbers that one search rounds, in about 10 ms. Until all are rounded, every row is scored. */
 const CODED_AT_ONCE = 1_000_000;
 
 /** Positions in the kernel's memory, counted in 32-bit numbers. */
-interface MemoryPlaces {
+interface MemoryLayout {
   readonly rows: number;
   readonly capacity: number;
   /** Position of the results, one number for each row, which any search may overwrite. */
@@ -55,7 +55,7 @@ export class QuantizedRows {
   readonly #kernel: Kernel;
   readonly #stride: number;
   readonly #quantizer: RowQuantizer;
-  #layout: MemoryPlaces = { rows: 0, capacity: 0, results: 0, codes: 0 };
+  #layout: MemoryLayout = { rows: 0, capacity: 0, results: 0, codes: 0 };
   #numbers: Float32Array = new Float32Array(0);
   #codes: Int8Array = new Int8Array(0);
   /** Number of rows that are rounded, from the first on. Searches round the rest in portions. */
@@ -73,7 +73,7 @@ export class QuantizedRows {
   }
 
   /** Moves the rounded rows to their new position after the memory has grown. */
-  moveTo(layout: MemoryPlaces, numbers: Float32Array): void {
+  moveTo(layout: MemoryLayout, numbers: Float32Array): void {
     const from = this.#layout.codes;
     numbers.copyWithin(layout.codes, from, from + QuantizedRows.room(this.#stride, this.#quantizedCount));
     this.#layout = layout;
@@ -94,7 +94,7 @@ export class QuantizedRows {
 
   /** The rows among the first `count` that can be among the `k` best, with ties; undefined if all have to be scored. */
   candidates(query: Float32Array, k: number, count: number): readonly number[] | undefined {
-    if (k < 1 || k * WORTH_IT > count) return undefined;
+    if (k < 1 || k * MIN_PRUNING_FACTOR > count) return undefined;
     const quantizedQuery = this.#codeQuery(query);
     if (quantizedQuery === undefined) return undefined;
     const end = Math.min(count, this.#quantizedCount + Math.ceil(CODED_AT_ONCE / this.#stride));
@@ -127,7 +127,7 @@ export class QuantizedRows {
       if (highest.size === k) floor = highest.peek() ?? floor;
     }
     const candidateRows = rows.filter((_, index) => (tops[index] ?? 0) >= floor);
-    return candidateRows.length * WORTH_IT > dots.length ? undefined : candidateRows;
+    return candidateRows.length * MIN_PRUNING_FACTOR > dots.length ? undefined : candidateRows;
   }
 
   #codeQuery(values: Float32Array): QuantizedQuery | undefined {

@@ -36,10 +36,10 @@ export class ControllerChecks {
   private readonly health: HealthHistory;
   private readonly config: ControllerConfig;
   private readonly leases = new LeaseSafety();
-  /** The health history's change counter and the controller's links, as they have been since `calmSince`. */
+  /** The health history's change counter and the controller's links, as they have been since `undisturbedSince`. */
   private changesSeen = 0;
   private linksSeen = "";
-  private calmSince = ZERO;
+  private undisturbedSince = ZERO;
   /** The last time at which the appointed leader committed or had nothing to commit, or progress was impossible. */
   private stalledSince = ZERO;
   /** Like `stalledSince`, but without the times at which progress was impossible. */
@@ -59,7 +59,7 @@ export class ControllerChecks {
       isDisconnected(network, CONTROLLER, id),
     ]);
     const links = [controller?.status, ...disconnections].join();
-    if (links !== this.linksSeen) this.calmSince = now;
+    if (links !== this.linksSeen) this.undisturbedSince = now;
     this.linksSeen = links;
   }
 
@@ -70,7 +70,7 @@ export class ControllerChecks {
     observed: ObservedState,
   ): ControllerViolation | undefined {
     const { now, controller } = cluster;
-    this.followHealth(now);
+    this.trackHealthChange(now);
     if (observed.role === "leader" && observed.currentTerm === controller?.assignment.term) {
       if (observed.commitIndex > this.commitIndex || observed.commitIndex >= lastLogIndex(disk)) {
         this.stalledSince = now;
@@ -92,8 +92,8 @@ export class ControllerChecks {
         : undefined;
     }
     if (event.source !== "replica" || fact.kind !== "steppedDown" || fact.reason !== "leaseExpired") return undefined;
-    const isInOffice = fact.term === cluster.controller?.assignment.term;
-    return isInOffice ? this.checkStability(cluster, event.replicaId, "its lease expired") : undefined;
+    const isCurrentLeader = fact.term === cluster.controller?.assignment.term;
+    return isCurrentLeader ? this.checkStability(cluster, event.replicaId, "its lease expired") : undefined;
   }
 
   /** True if no leader is committing now, whether or not the cluster has had the health and the time to recover. */
@@ -103,30 +103,30 @@ export class ControllerChecks {
     return !listRunningReplicas(cluster).includes(leader) || cluster.now - this.progressAt > longestPause;
   }
 
-  private followHealth(now: Micros): void {
-    if (this.changesSeen !== this.health.changes) this.calmSince = now;
+  private trackHealthChange(now: Micros): void {
+    if (this.changesSeen !== this.health.changes) this.undisturbedSince = now;
     this.changesSeen = this.health.changes;
   }
 
   /** The healthy replicas that reach both `id` and the controller; empty unless `id` is one of them. */
-  private listCompany(cluster: ClusterView, id: ReplicaId): readonly ReplicaId[] {
+  private listReachableHealthy(cluster: ClusterView, id: ReplicaId): readonly ReplicaId[] {
     const { connected } = present(readControllerFacts(cluster), "a controller");
     return connected.includes(id)
       ? this.health.companyOf(id, cluster.now).filter((replica) => connected.includes(replica))
       : [];
   }
 
-  private excuseOverload(replicas: readonly ReplicaId[], since: Micros): string {
+  private findOverloadExemption(replicas: readonly ReplicaId[], since: Micros): string {
     return replicas.every((id) => this.health.isOnTime(id, since)) ? "" : TOO_BUSY;
   }
 
   private checkStability(cluster: ClusterView, id: ReplicaId, causeText: string): ControllerViolation | undefined {
-    this.followHealth(cluster.now);
+    this.trackHealthChange(cluster.now);
     const { failoverAfter, lease = ZERO } = this.config;
     const since = timeBefore(cluster.now, later(failoverAfter, lease));
-    if (this.calmSince > since || this.listCompany(cluster, id).length === 0) return undefined;
+    if (this.undisturbedSince > since || this.listReachableHealthy(cluster, id).length === 0) return undefined;
     const message = `The leader ${nameOf(id)} was healthy and connected to the controller when ${causeText}.`;
-    return { name: "LeaderStability", since, message, excuse: this.excuseOverload([id], since) };
+    return { name: "LeaderStability", since, message, excuse: this.findOverloadExemption([id], since) };
   }
 
   /**
@@ -143,7 +143,7 @@ export class ControllerChecks {
     const connectedReplicas = listRunningReplicas(cluster).filter((id) => !isDisconnected(network, id, CONTROLLER));
     const appointable = connectedReplicas.filter((id) => eligible.includes(id));
     const reachableSets = (appointable.includes(leader) ? [leader] : appointable).map((id) =>
-      this.listCompany(cluster, id),
+      this.listReachableHealthy(cluster, id),
     );
     const [reachableReplicas] = reachableSets;
     // Followers keep a failsafe leader in office, although it cannot change its in-sync set.
@@ -157,15 +157,15 @@ export class ControllerChecks {
       this.stalledSince = now;
       return undefined;
     }
-    const awaitsLag = connectedReplicas.some((id) => !reachableReplicas.includes(id));
-    const loops = inSyncChanges === undefined ? 0 : 2 * pingInterval;
+    const mustWaitForInSyncShrink = connectedReplicas.some((id) => !reachableReplicas.includes(id));
+    const inSyncUpdateDelay = inSyncChanges === undefined ? 0 : 2 * pingInterval;
     const detection = findAppointmentDelay(this.config) + pingRoundOf(this.config);
-    const timeouts = detection + demoteAfter + loops + (awaitsLag ? maxLag : 0);
-    const since = later(this.stalledSince, this.calmSince);
+    const timeouts = detection + demoteAfter + inSyncUpdateDelay + (mustWaitForInSyncShrink ? maxLag : 0);
+    const since = later(this.stalledSince, this.undisturbedSince);
     if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;
     this.stalledSince = now;
     const names = formatList(["The controller", ...reachableReplicas.map(nameOf)]);
     const message = `${names} have been healthy and connected for ${toSeconds(between(since, now))} s without a leader that could commit.`;
-    return { name: "Liveness", since, message, excuse: this.excuseOverload(reachableReplicas, since) };
+    return { name: "Liveness", since, message, excuse: this.findOverloadExemption(reachableReplicas, since) };
   }
 }

@@ -49,7 +49,7 @@ function listLeaderCountdowns(
   leader: Member,
 ): readonly Countdown[] {
   const isHeard = facts.connected.includes(leader.id) && !leader.conditions.paused;
-  const isInOffice = isHeard && leader.status.currentTerm === controller.assignment.term;
+  const isCurrentLeader = isHeard && leader.status.currentTerm === controller.assignment.term;
   const reachable = filterReachable(cluster, leader.id, listRunningReplicas(cluster));
   const isStoring = (id: ReplicaId): boolean =>
     reachable.includes(id) && cluster.members.some((member) => member.id === id && canStoreWrites(member));
@@ -59,8 +59,8 @@ function listLeaderCountdowns(
   const { heartbeatInterval } = cluster.config.cluster;
   return (leader.status.timeouts ?? []).filter(({ kind, replicaId, endsAt }) => {
     if (after(endsAt, heartbeatInterval) < cluster.now) return false;
-    if (kind === "lag") return isInOffice && !isStoring(replicaId) && isStillTrusted(replicaId);
-    return kind === "demotion" || !isInOffice;
+    if (kind === "lag") return isCurrentLeader && !isStoring(replicaId) && isStillTrusted(replicaId);
+    return kind === "demotion" || !isCurrentLeader;
   });
 }
 

@@ -37,7 +37,7 @@ export function findReplicaTrace({ replicas }: ItemTrace, address: Address): Rep
   return isReplica(address) ? replicas.get(address) : undefined;
 }
 
-function ifAny(role: MessageRole, oldestFirst: readonly VersionRecord[]): Meaning | undefined {
+function meaningIfAny(role: MessageRole, oldestFirst: readonly VersionRecord[]): Meaning | undefined {
   return oldestFirst.length === 0 ? undefined : { role, records: oldestFirst.toReversed() };
 }
 
@@ -75,7 +75,9 @@ function explainAppend(
   const isOnItsWay = [...trace.flights.values()].some(
     ({ message, records, needsCommit }) => message.to === to && needsCommit && records.includes(record),
   );
-  return isOnItsWay || follower.disk.copy.logged.includes(record.version) ? ifAny("commit", [record]) : undefined;
+  return isOnItsWay || follower.disk.copy.logged.includes(record.version)
+    ? meaningIfAny("commit", [record])
+    : undefined;
 }
 
 /** Also notes a request between replicas, because its reply does not name the item. */
@@ -109,11 +111,11 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
       const confirmedWrite = findReplicaTrace(trace, from)?.unconfirmed.findLast(
         ({ index }) => index <= message.matchIndex,
       );
-      return message.success && confirmedWrite ? ifAny("stored", [confirmedWrite.record]) : undefined;
+      return message.success && confirmedWrite ? meaningIfAny("stored", [confirmedWrite.record]) : undefined;
     }
     case "installSnapshot": {
       const item = message.items.find((candidate) => candidate.id === id);
-      return item && ifAny("snapshot", [resolveItem(records, item)]);
+      return item && meaningIfAny("snapshot", [resolveItem(records, item)]);
     }
     case "readProbe":
     case "readWait":
@@ -125,7 +127,7 @@ export function explainMessage(trace: ItemTrace, cluster: ClusterView, flight: I
     case "readWaitReply":
       return answer(`readWait ${message.readId}`, () => resolveAnswer(trace, message.answer));
     case "store": {
-      const meaning = ifAny(ROLE_OF_REASON[message.reason], resolveVersions(trace, message.versions));
+      const meaning = meaningIfAny(ROLE_OF_REASON[message.reason], resolveVersions(trace, message.versions));
       // Nobody waits for the confirmations of anti-entropy, which do not have numbers of their own.
       if (meaning === undefined || message.reason === "antiEntropy") return meaning;
       return trackQuestion(`store ${message.operation}`, meaning);

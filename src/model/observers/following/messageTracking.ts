@@ -52,12 +52,12 @@ export function trackSending(
   const message = { flight: id, from, to, role, versions: toVersions(records), obstacle, isSuperseded, ...request };
   const key = [from, to, findReplicaTrace(trace, to)?.incarnation, role, records[0]?.version.number, topic].join();
   const previousProgress = trace.progress.get(key);
-  const isNews = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);
-  if (isNews) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
+  const isFirstOfKind = previousProgress === undefined || (previousProgress === "blocked" && obstacle === undefined);
+  if (isFirstOfKind) remember(trace.progress, key, obstacle === undefined ? "sent" : "blocked");
   const tracedMessage = { message, records, key, needsCommit };
   trace.flights.set(id, tracedMessage);
   if ("lostAt" in flight) trackLoss(trace, cluster, flight);
-  return { ...tracedMessage, isNews };
+  return { ...tracedMessage, isNews: isFirstOfKind };
 }
 
 export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefined): MessageEvent | undefined {
@@ -65,14 +65,14 @@ export function trackDelivery(trace: ItemTrace, flight: InFlightMessage | undefi
   if (tracedMessage === undefined) return undefined;
   const { message, records, key } = tracedMessage;
   trace.flights.delete(message.flight);
-  const isNews = trace.progress.get(key) !== "delivered";
+  const isFirstOfKind = trace.progress.get(key) !== "delivered";
   remember(trace.progress, key, "delivered");
   const follower = message.role === "stored" ? findReplicaTrace(trace, message.from) : undefined;
   if (follower !== undefined) {
     const confirmedIndex = follower.unconfirmed.findLastIndex(({ record }) => records.includes(record));
     follower.unconfirmed = follower.unconfirmed.slice(confirmedIndex + 1);
   }
-  return { ...tracedMessage, isNews };
+  return { ...tracedMessage, isNews: isFirstOfKind };
 }
 
 /** Every heartbeat repeats the commit index, and every reply the match index. Only the first of them is labelled. */

@@ -149,18 +149,18 @@ export function recordAppend(health: LivenessCheckers, at: Micros, member: Membe
 }
 
 /** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before a timeout. */
-function isTooLate({ config }: ClusterView, lateBy: Micros): boolean {
+function isTooLate({ config }: ClusterView, queueDelay: Micros): boolean {
   const { electionTimeout, heartbeatInterval, controller } = config.cluster;
   const { quality, overrides } = config.network;
   const longest = [quality, ...overrides.map((link) => link.quality)].map(({ latency }) => longestLatency(latency));
   if (controller !== undefined) {
     const { failoverAfter, lease = failoverAfter, pingInterval } = controller;
     return (
-      2 * (lateBy + Math.max(...longest)) >
+      2 * (queueDelay + Math.max(...longest)) >
       Math.min(Math.min(failoverAfter, lease) - pingInterval, maxLagToJoin(config.cluster, controller))
     );
   }
-  return 2 * lateBy > electionTimeout.min - heartbeatInterval - Math.max(...longest);
+  return 2 * queueDelay > electionTimeout.min - heartbeatInterval - Math.max(...longest);
 }
 
 /** Updates which replicas are fit after an event that a replica has reported. */

@@ -187,8 +187,8 @@ export class OperationRecorder {
     // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
     // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
     const writer = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
-    const isThis = this.#slotsOf(client).open.get(requestId)?.name === writer;
-    this.#close(step, isThis ? "ok" : "info");
+    const isOpenAttempt = this.#slotsOf(client).open.get(requestId)?.name === writer;
+    this.#close(step, isOpenAttempt ? "ok" : "info");
     this.#listener.acknowledged?.(writer, at);
   }
 

@@ -148,13 +148,16 @@ function establishedAt(violation: Violation, member: Member): Micros {
 }
 
 /** Why a violation is excused: every group contains an entry whose durability was not guaranteed. Otherwise empty. */
-function excuseViolation({ looseCommits }: Verdicts, { groups = [] }: Violation): string {
+function findViolationExemption({ looseCommits }: Verdicts, { groups = [] }: Violation): string {
   const reasons = groups.map((group) => group.map((entry) => looseCommits.whyLoose(entry)).find(Boolean) ?? "");
   return reasons.includes("") ? "" : (reasons[0] ?? "");
 }
 
 /** Why the write that an answer missed was not guaranteed to be durable; empty if it was, or if that is unknown. */
-function excuseMissedWrite({ looseCommits, standings, peers }: Verdicts, { missed }: LinearizabilityViolation): string {
+function findMissedWriteExemption(
+  { looseCommits, standings, peers }: Verdicts,
+  { missed }: LinearizabilityViolation,
+): string {
   if (missed === undefined) return "";
   if (peers !== undefined) {
     const { version, firstEnd } = missed;
@@ -182,7 +185,7 @@ export function reportNonLinearizable(
     cluster,
     at,
     { ...violation, since: violation.askedAt },
-    excuseMissedWrite(context.verdicts, violation),
+    findMissedWriteExemption(context.verdicts, violation),
   );
 }
 
@@ -231,7 +234,13 @@ export function checkReplica(
     const { verdict: name, what: message } = violation;
     if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
     const since = establishedAt(violation, member);
-    reportViolation(context, cluster, at, { name, since, message }, excuseViolation(context.verdicts, violation));
+    reportViolation(
+      context,
+      cluster,
+      at,
+      { name, since, message },
+      findViolationExemption(context.verdicts, violation),
+    );
   }
 }
 
@@ -370,8 +379,8 @@ export function verdictsOf(
     const status = verdicts.standings.get(name);
     if (status === undefined) return [];
     const { excusedBy, brokenPromise, at, sequence } = status;
-    const isOfHealth = name === "Liveness" || name === "LeaderStability";
-    const currentReason = status.withdrawnBy || (isOfHealth ? overloadReason : "");
+    const dependsOnHealth = name === "Liveness" || name === "LeaderStability";
+    const currentReason = status.withdrawnBy || (dependsOnHealth ? overloadReason : "");
     const withdrawnBy = excusedBy === "" ? currentReason : excusedBy;
     const verdict = { name, promised: currentReason === "", withdrawnBy, brokenPromise, at, sequence };
     const unrepaired = name === "Convergence" && status.count === 0 ? verdicts.peers?.unrepaired : undefined;

@@ -25,15 +25,15 @@ function findMessage(
   { flight, from, to, sentAt }: MessageIdentity,
 ): Partial<Pick<Inspection, "message" | "fate">> {
   if (sentAt > at || (sentAt === at && flight >= state.nextFlight)) return { fate: { kind: "unsent" } };
-  const isIt = (input: QueuedInput): input is InFlightMessage =>
+  const matches = (input: QueuedInput): input is InFlightMessage =>
     input.kind === "message" &&
     input.id === flight &&
     input.from === from &&
     input.to === to &&
     input.sentAt === sentAt;
-  const queued = state.queue.unordered().find(isIt);
+  const queued = state.queue.unordered().find(matches);
   if (queued) return { message: readMessage(queued.message), fate: { kind: "inFlight", at: queued.deliverAt } };
-  const lostMessage = monitorOf(state).lostFlights.find(isIt);
+  const lostMessage = monitorOf(state).lostFlights.find(matches);
   if (lostMessage === undefined) return {};
   return {
     message: readMessage(lostMessage.message),

@@ -27,7 +27,7 @@ const MAX_VECTOR_COMPARISONS = 20_000;
 const RULES: readonly ConflictRule[] = ["lastWrite", "siblings", "mean", "newestModel"];
 
 /** The versions that replicas keep under the conflict rule `rule`. `versions` must be in order of stamp. */
-function keptUnder(rule: ConflictRule, versions: readonly ConcurrentVersion[]): readonly StoredVersion[] {
+function versionsKeptUnder(rule: ConflictRule, versions: readonly ConcurrentVersion[]): readonly StoredVersion[] {
   const stored = versions.map((version) => version.stored);
   return rule === "lastWrite" ? stored.slice(-1) : stored;
 }
@@ -49,7 +49,7 @@ function storeWithout(
           store,
           id,
           [],
-          keptUnder("lastWrite", unreconciled(versionsById.get(id) ?? [])),
+          versionsKeptUnder("lastWrite", unreconciled(versionsById.get(id) ?? [])),
           "lastWrite",
         );
     }
@@ -91,14 +91,14 @@ function outcomesOf(
   const keptById = new Map<string, readonly StoredVersion[]>();
   const byRule = RULES.map((rule) => {
     for (const { id, versions } of conflicts) {
-      const keptVersions = keptUnder(rule, versions);
+      const keptVersions = versionsKeptUnder(rule, versions);
       updateVisibleItems(store, id, keptById.get(id) ?? [], keptVersions, rule);
       keptById.set(id, keptVersions);
     }
     const ownAnswer = query && answerOf(store, query, k);
     return items.map(({ versions, texts }): RuleOutcome => {
       const hasDifferentVectors = new Set(texts.map(({ item }) => item?.embedding.digestLow)).size > 1;
-      const keptItems = visibleItems(keptUnder(rule, versions), rule);
+      const keptItems = visibleItems(versionsKeptUnder(rule, versions), rule);
       return {
         rule,
         shown: keptItems,

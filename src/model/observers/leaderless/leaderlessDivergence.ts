@@ -68,9 +68,9 @@ function newestOnDisk(
 function isUpToDate(
   newestStored: StoredVersion | "start" | undefined,
   newest: NewestVersion | undefined,
-  othersHave: () => boolean,
+  isHeldElsewhere: () => boolean,
 ): boolean {
-  if (newest === undefined) return newestStored !== undefined || !othersHave();
+  if (newest === undefined) return newestStored !== undefined || !isHeldElsewhere();
   // A disk that has forgotten a delete lacks nothing.
   if (newestStored === undefined) return newest.item === undefined;
   if (newestStored === "start") return isInitialVersion(newest.version);
@@ -159,8 +159,8 @@ function updateMissing(
   const missingItems = missing[slotOf(member.id)];
   const knownNewest = newest.get(id);
   const newestStored = newestOnDisk(member, id, beginning);
-  const othersHave = () => members.some((otherMember) => newestOnDisk(otherMember, id, beginning) !== undefined);
-  if (isUpToDate(newestStored, knownNewest, othersHave)) missingItems?.delete(id);
+  const isHeldElsewhere = () => members.some((otherMember) => newestOnDisk(otherMember, id, beginning) !== undefined);
+  if (isUpToDate(newestStored, knownNewest, isHeldElsewhere)) missingItems?.delete(id);
   else if (!missingItems?.has(id))
     missingItems?.set(id, knownNewest === undefined ? ZERO : findOldestMissedWrite(newestStored, knownNewest).since);
 }
@@ -212,9 +212,9 @@ function itemStatusOf(divergence: DivergenceState, { id: replica, disk }: Member
       ? "everywhere"
       : "newest";
   }
-  const isThere =
+  const isPresent =
     storedVersions.length > 0 || (disk.snapshot === divergence.beginning && isInitialItem(divergence.beginning, id));
-  return isThere ? "outdated" : "missing";
+  return isPresent ? "outdated" : "missing";
 }
 
 /** The part of a replica's frame that exists only in leaderless clusters. */

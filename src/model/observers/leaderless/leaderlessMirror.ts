@@ -42,13 +42,13 @@ export class LeaderlessMirror implements ReplicaMirror {
       if (isSameRule && this.#lastDiskVersions.get(id) === storedVersions) continue;
       const previousVersions = this.#lastDiskVersions.get(id) ?? [];
       this.#lastDiskVersions.set(id, storedVersions);
-      this.#showHeld(id, previousVersions, storedVersions, peerDisk.rule);
+      this.#updateItem(id, previousVersions, storedVersions, peerDisk.rule);
     }
     const { low, high } = this.#store.digest;
     return low === status.digest.low && high === status.digest.high;
   }
 
-  #showHeld(
+  #updateItem(
     id: string,
     previousVersions: readonly StoredVersion[],
     storedVersions: readonly StoredVersion[],

@@ -34,7 +34,7 @@ const MAX_WRITES_PER_ITEM = 64;
 /** Maximum number of writes whose start is remembered. Older ones without an end are assumed to have left no trace. */
 const MAX_START_TIMES = 4_096;
 /** The assumed end of a write that is not remembered: a point in time before the run. */
-const LONG_AGO = micros(-1);
+const BEFORE_RUN = micros(-1);
 
 /** All writes that matter for the truth, as plain data. */
 export interface LeaderlessTruth {
@@ -100,8 +100,8 @@ export function recordHints(
 
 /** Time at which a write of the item `id` was acknowledged; NEVER if it was not, and -1 if it is long forgotten. */
 export function endOfWrite({ writes, ended }: LeaderlessTruth, id: string, version: Version): Micros {
-  const isIt = (write: Pick<SupersededWrite, "version">) => compareVersions(write.version, version) === 0;
-  return (writes.get(id)?.find(isIt) ?? ended.get(id)?.find(isIt))?.endedAt ?? LONG_AGO;
+  const matches = (write: Pick<SupersededWrite, "version">) => compareVersions(write.version, version) === 0;
+  return (writes.get(id)?.find(matches) ?? ended.get(id)?.find(matches))?.endedAt ?? BEFORE_RUN;
 }
 
 /** True if an item has a write newer than `version`, acknowledged or not, that no other write has followed. */
@@ -257,13 +257,13 @@ export function writesAbsentFrom(
   // Older writes that overlapped a forgotten delete have gone with it.
   const expiredDelete = itemWrites.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
   // A write on a disk covers all writes that began before it ended, even if it has been superseded itself.
-  const standsUntil = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
+  const latestSurvivorEnd = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
   const isDeletedBy = (version: Version) => (write: TrackedWrite) =>
     write.isForgotten && compareVersions(write.version, version) > 0;
   // A write that overlapped a newer delete is not lost, even if the tombstone has expired on only some disks.
   // Resurrections are detected separately.
   return unlostWrites.flatMap(({ acknowledged, version, beganAt }) =>
-    standsUntil >= beganAt || explainsAbsence(expiredDelete, version) || itemWrites.some(isDeletedBy(version))
+    latestSurvivorEnd >= beganAt || explainsAbsence(expiredDelete, version) || itemWrites.some(isDeletedBy(version))
       ? []
       : (acknowledged ?? []),
   );
@@ -290,8 +290,10 @@ export function markLostPredecessors(
   id: string,
 ): WriteTally {
   const diskVersions = versionsOnAnyDisk(cluster, id);
-  const standsUntil = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
-  const lostWrites = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
+  const latestSurvivorEnd = Math.max(...diskVersions.map((version) => endOfWrite(truth, id, version)));
+  const lostWrites = (truth.ended.get(id) ?? []).filter(
+    ({ isLost, beganAt }) => !isLost && beganAt > latestSurvivorEnd,
+  );
   for (const write of lostWrites) write.isLost = true;
   if (diskVersions.length > 0) return tallyWrites(lostWrites);
   const olderTally = truth.endedLongAgo.get(id);

@@ -49,7 +49,7 @@ const MISSING = byteOf("missing");
 const GHOST = byteOf("ghost");
 const UNCONFIRMED = byteOf("unconfirmed");
 const UNCONFIRMED_DELETE = byteOf("unconfirmedDelete");
-const ON_ITS_WAY = byteOf("onItsWay");
+const INCOMING = byteOf("onItsWay");
 const UNSEARCHABLE = byteOf("unsearchable");
 const LOST_HERE = byteOf("lost");
 
@@ -98,10 +98,10 @@ function replicaItemStateOf(
     if (heldKey > acknowledgedKey) return UNCONFIRMED;
     if (heldKey === acknowledgedKey) return HELD;
     if (!isTrue) return GHOST;
-    return incomingKey >= acknowledgedKey ? ON_ITS_WAY : OUTDATED;
+    return incomingKey >= acknowledgedKey ? INCOMING : OUTDATED;
   }
   if (-heldKey > acknowledgedKey) return isTrue ? UNCONFIRMED_DELETE : ABSENT;
-  if (incomingKey > 0 && incomingKey >= acknowledgedKey) return ON_ITS_WAY;
+  if (incomingKey > 0 && incomingKey >= acknowledgedKey) return INCOMING;
   if (acknowledgedState === LOST) return LOST_HERE;
   return isTrue ? MISSING : ABSENT;
 }

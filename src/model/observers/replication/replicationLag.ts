@@ -48,13 +48,13 @@ export function lagOf(
   at = now,
 ): Pick<LagAndQueue, "lag" | "entries"> {
   // A replica that was removed is not meant to follow the log any more.
-  const isOut = group?.committed !== undefined && !allMembersOf(group.committed.members).includes(member.id);
-  if (leader === undefined || isOut) return { lag: ZERO, entries: 0 };
+  const isRemoved = group?.committed !== undefined && !allMembersOf(group.committed.members).includes(member.id);
+  if (leader === undefined || isRemoved) return { lag: ZERO, entries: 0 };
   const isFresh = knowsNoCommit(member);
   const isLeading = leader.id === member.id && member.status.role === "leader";
   const commonIndex = isFresh && isLeading ? endBeforeTerm(member) : agreedIndex(leader.disk, member.disk);
-  const willHear = isFresh && network.links.get(linkKey(leader.id, member.id))?.cut !== true;
-  const applied = willHear ? commonIndex : Math.min(member.status.lastApplied, commonIndex);
+  const isReachable = isFresh && network.links.get(linkKey(leader.id, member.id))?.cut !== true;
+  const applied = isReachable ? commonIndex : Math.min(member.status.lastApplied, commonIndex);
   const entries = lastLogIndex(leader.disk) - applied;
   if (entries <= 0) return { lag: ZERO, entries: 0 };
   const oldest = entryAt(leader.disk, applied + 1) ?? leader.disk.entries[0];

@@ -31,7 +31,7 @@ export function firstDifferingIndex(firstLog: Log, secondLog: Log): number | und
 }
 
 /** Log indexes before `start` that are worth showing: where logs begin to differ, then where they end, in order. */
-function hiddenPlaces(logs: readonly Log[], reference: Log, start: number): readonly number[] {
+function findNotableIndexes(logs: readonly Log[], reference: Log, start: number): readonly number[] {
   const partings = logs.flatMap((log) => firstDifferingIndex(log, reference) ?? []).sort((a, b) => a - b);
   const logEnds = logs.map((log) => lastLogIndex(log)).sort((a, b) => a - b);
   return [...partings.slice(0, 1), ...logEnds].filter((index) => index < start && index > 0);
@@ -43,7 +43,7 @@ export function stripIndices(logs: readonly Log[], reference: Log): readonly Log
   const last = Math.max(newest + 1, STRIP_LENGTH);
   const indexes = new Set<number>();
   let groupCount = 0;
-  for (const index of hiddenPlaces(logs, reference, last - STRIP_LENGTH + 1)) {
+  for (const index of findNotableIndexes(logs, reference, last - STRIP_LENGTH + 1)) {
     if (groupCount === MAX_POINTS_OF_INTEREST) break;
     if (indexes.has(index)) continue;
     for (const offset of CONTEXT_OFFSETS) if (index + offset > 0) indexes.add(index + offset);

@@ -42,7 +42,7 @@ interface ClientRecord {
 /** Almost all changes are between two lists of one obstacle, so all changes share those lists. */
 const singleObstacles = new Map<PhaseKind, readonly Obstacle[]>();
 
-function listOnly(kind: PhaseKind): readonly Obstacle[] {
+function singleObstacleOf(kind: PhaseKind): readonly Obstacle[] {
   const cached = singleObstacles.get(kind);
   if (cached !== undefined) return cached;
   const obstacles = [{ kind }];
@@ -147,7 +147,7 @@ export class ObstacleRecorder {
     const client = present(state.clients[clientSlotOf(id)], "a client");
     let obstacles = ofCluster;
     if (isStuck(state, client, reach)) obstacles = [...ofCluster, { kind: "stickyClient" }];
-    else if (reach.serving.length > 0) obstacles = listOnly(findClientActivity(state, client, reach, at));
+    else if (reach.serving.length > 0) obstacles = singleObstacleOf(findClientActivity(state, client, reach, at));
     if (changes.length === MAX_CHANGES) changes.push({ at, obstacles: [] });
     else if (!deepEqual(changes.at(-1)?.obstacles, obstacles)) changes.push({ at, obstacles });
   }

@@ -26,7 +26,7 @@ interface ObstacleSpan extends TimeSpan {
   readonly kinds: readonly PhaseKind[];
 }
 
-function listStretches(
+function listObstacleSpans(
   changes: readonly ObstacleChange[],
   waitEndings: readonly WaitEnding[],
 ): readonly ObstacleSpan[] {
@@ -67,13 +67,15 @@ function findOwners(obstacleSpans: readonly ObstacleSpan[], position: number, en
     const duration = measure((candidate) => candidate === kind);
     return { kind, own: duration, together: isLasting(kind) ? measure(isLasting) : duration };
   });
-  const [owner, ...otherPhases] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
-  if (owner === undefined) return [];
-  const concurrentKinds = otherPhases.filter(({ own }) => own >= ALONGSIDE_SHARE * owner.own).map(({ kind }) => kind);
+  const [mainPhase, ...otherPhases] = lengths.sort((a, b) => b.together - a.together || b.own - a.own);
+  if (mainPhase === undefined) return [];
+  const concurrentKinds = otherPhases
+    .filter(({ own }) => own >= ALONGSIDE_SHARE * mainPhase.own)
+    .map(({ kind }) => kind);
   // If a replica is back before anybody has missed it, the rules for its absence have not come into play.
-  return [owner.kind, ...concurrentKinds].includes("replicaRestart")
+  return [mainPhase.kind, ...concurrentKinds].includes("replicaRestart")
     ? ["replicaRestart"]
-    : [owner.kind, ...concurrentKinds.filter(isLasting)];
+    : [mainPhase.kind, ...concurrentKinds.filter(isLasting)];
 }
 
 /** The phases follow each other without gaps, and cover exactly `wait`. */
@@ -82,7 +84,7 @@ export function splitWait(
   waitEndings: readonly WaitEnding[],
   wait: TimeSpan,
 ): readonly OutagePhase[] {
-  const obstacleSpans = listStretches(changes, waitEndings);
+  const obstacleSpans = listObstacleSpans(changes, waitEndings);
   const phases: OutagePhase[] = [];
   for (const [position, obstacleSpan] of obstacleSpans.entries()) {
     const [from, to] = [later(obstacleSpan.from, wait.from), earlier(obstacleSpan.to, wait.to)];

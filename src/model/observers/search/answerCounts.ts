@@ -140,7 +140,7 @@ function recordTimeout(answerCounts: AnswerCountState, requestId: RequestId): vo
 }
 
 /** An item's newest acknowledged version when a search began. `laterChanges` lists the changes since then. */
-function stoodAt(
+function truthAtSearchStart(
   acknowledged: GroundTruth,
   laterChanges: readonly PastItemState[],
   id: string,
@@ -171,7 +171,7 @@ function checkAnswer(
   const { neighbours } = answer.answer;
   const laterChanges = answerCounts.replaced.slice(search.changes - answerCounts.settled);
   const { best, k } = search;
-  const truthOf = (id: string) => stoodAt(answerer.truth, laterChanges, id);
+  const truthOf = (id: string) => truthAtSearchStart(answerer.truth, laterChanges, id);
   const judgement = checkSearch(answerer, cluster, { best, k, standing: truthOf }, neighbours, answer);
   close(answerCounts, requestId);
   if (isStale(judgement)) counts.stale += 1;

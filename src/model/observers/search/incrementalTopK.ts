@@ -57,7 +57,7 @@ class TopList {
   /** Removes an item. Returns true if the item was in the list. */
   remove(id: string, score: number): boolean {
     if (!this.#hasAllItems && score < this.#last) return false;
-    const rank = this.#placeOf(id, score);
+    const rank = this.#rankOf(id, score);
     if (this.items[rank]?.id !== id) return false;
     this.items.splice(rank, 1);
     this.#scores.splice(rank, 1);
@@ -67,7 +67,7 @@ class TopList {
   /** Adds an item. Returns true if the item is in the list now. */
   insert(item: Item, score: number): boolean {
     if (!this.#hasAllItems && score < this.#last) return false;
-    const rank = this.#placeOf(item.id, score);
+    const rank = this.#rankOf(item.id, score);
     // Beyond the last item of an incomplete list, there may be better items that the list does not hold.
     if (!this.#hasAllItems && rank === this.items.length) return false;
     this.#putAt(rank, item, score);
@@ -93,7 +93,7 @@ class TopList {
     return this.#scores[this.#scores.length - 1] ?? Number.POSITIVE_INFINITY;
   }
 
-  #placeOf(id: string, score: number): number {
+  #rankOf(id: string, score: number): number {
     let [low, high] = [0, this.items.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
@@ -149,9 +149,9 @@ export class IncrementalTopK {
     for (let query = 0; query < this.#lists.length; query += 1) {
       const list = this.#lists[query];
       if (list === undefined) continue;
-      const wasThere = removedScores !== undefined && list.remove(id, removedScores[query] ?? 0);
-      const isThere = addedScores !== undefined && after !== undefined && list.insert(after, addedScores[query] ?? 0);
-      if (wasThere || isThere) this.#touch(query);
+      const wasPresent = removedScores !== undefined && list.remove(id, removedScores[query] ?? 0);
+      const isPresent = addedScores !== undefined && after !== undefined && list.insert(after, addedScores[query] ?? 0);
+      if (wasPresent || isPresent) this.#touch(query);
     }
   }
 

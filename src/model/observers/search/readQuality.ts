@@ -59,7 +59,7 @@ export class ReadQuality {
   #stale = 0;
   /** Number of stale answers to reads of single items. */
   staleReads = 0;
-  #passedOver = 0;
+  #skippedCount = 0;
   #searches = 0;
   #recallSum = 0;
   #leastRecall = 1;
@@ -89,8 +89,8 @@ export class ReadQuality {
   };
 
   /** Creates a tracker for a copy of the run. It inherits the open reads and acknowledged writes, but no results. */
-  carriedOn(ofCopy: ClusterState): ReadQuality {
-    const next = new ReadQuality(ofCopy);
+  carriedOn(copiedState: ClusterState): ReadQuality {
+    const next = new ReadQuality(copiedState);
     for (const [requestId, expected] of this.#expectations) next.#expectations.set(requestId, expected);
     for (const [id, versions] of this.#history) next.#history.set(id, [...versions]);
     return next;
@@ -98,7 +98,7 @@ export class ReadQuality {
 
   /** Number of answers that were stale, or lacked something only because the search passed over it. */
   get wrong(): number {
-    return this.#stale + this.#passedOver;
+    return this.#stale + this.#skippedCount;
   }
 
   report(): ReadReport {
@@ -160,7 +160,7 @@ export class ReadQuality {
   #judgeSearch(expected: Extract<ExpectedResult, { kind: "search" }>, { answer, by, at }: ReceivedAnswer): boolean {
     if (answer.kind !== "neighbours") return false;
     const { best, k, askedAt } = expected;
-    const truthOf = (id: string) => this.#standingAt(id, askedAt);
+    const truthOf = (id: string) => this.#latestAt(id, askedAt);
     const { cluster } = this.#state.config;
     const judgement = checkSearch(this.#monitor, cluster, { best, k, standing: truthOf }, answer.neighbours, by);
     const { recall, outdated, ghosts } = judgement;
@@ -169,12 +169,12 @@ export class ReadQuality {
     this.#leastRecall = Math.min(this.#leastRecall, recall);
     for (const { id, version } of [...outdated, ...ghosts]) this.#noteAge(id, version, at);
     const isOld = isStale(judgement);
-    if (!isOld && judgement.skipped.length > 0) this.#passedOver += 1;
+    if (!isOld && judgement.skipped.length > 0) this.#skippedCount += 1;
     return isOld;
   }
 
   /** The newest version of the item `id` acknowledged by `at`. Without a leader, the write that began last counts. */
-  #standingAt(id: string, at: Micros): TruthAtRequest | undefined {
+  #latestAt(id: string, at: Micros): TruthAtRequest | undefined {
     let newest: OwnWrite | undefined;
     for (const a of this.#history.get(id) ?? []) {
       if (a.at <= at && (newest === undefined || isLater(a, newest))) newest = a;

@@ -48,7 +48,7 @@ class TrackedTopK {
   readonly lists: IncrementalTopK;
   readonly #log: ChangeLog;
   readonly #items: () => Iterable<Item>;
-  readonly #asShown: (item: Item) => Item;
+  readonly #toDisplayed: (item: Item) => Item;
   #changes: number;
 
   constructor(
@@ -56,9 +56,9 @@ class TrackedTopK {
     k: number,
     log: ChangeLog,
     items: () => Iterable<Item>,
-    asShown: (item: Item) => Item = (item) => item,
+    toDisplayed: (item: Item) => Item = (item) => item,
   ) {
-    this.#asShown = asShown;
+    this.#toDisplayed = toDisplayed;
     this.#log = log;
     this.#items = items;
     this.#changes = log.count;
@@ -71,7 +71,7 @@ class TrackedTopK {
     const changes = this.#log.since(this.#changes);
     if (changes === undefined) return false;
     const displayedChanges = changes.map(({ id, before, after }) => {
-      return { id, before: before && this.#asShown(before), after: after && this.#asShown(after) };
+      return { id, before: before && this.#toDisplayed(before), after: after && this.#toDisplayed(after) };
     });
     this.lists.follow(displayedChanges, this.#items);
     this.#changes = this.#log.count;
@@ -129,37 +129,38 @@ class Probe {
     this.model = modelInUse(workload, config.workload.clients);
     this.#queries = queriesFor(workload.catalogue, this.model);
     this.k = config.workload.k;
-    this.#expectedTopK = this.#ofTruth(truth);
+    this.#expectedTopK = this.#expectedTopKOf(truth);
   }
 
   /** Recall by slot, as {@link recallNow} returns it. */
   ask({ members }: ClusterView, truth: GroundTruth): readonly number[] {
-    if (!this.#expectedTopK.follow()) this.#expectedTopK = this.#ofTruth(truth);
-    const recall = members.map((member, slot) => this.#askOne(member, slot, truth));
+    if (!this.#expectedTopK.follow()) this.#expectedTopK = this.#expectedTopKOf(truth);
+    const recall = members.map((member, slot) => this.#measureReplica(member, slot, truth));
     this.#expectedTopK.lists.untouch();
     return recall;
   }
 
-  #ofTruth(acknowledged: GroundTruth): TrackedTopK {
+  #expectedTopKOf(acknowledged: GroundTruth): TrackedTopK {
     const { model } = this;
-    const inThis = (item: Item) => itemIn(item, model);
+    const inModel = (item: Item) => itemIn(item, model);
     return new TrackedTopK(
       this.#queries,
       this.k,
       changesOf(acknowledged.truth),
       () => itemsIn(acknowledged, model),
-      inThis,
+      inModel,
     );
   }
 
-  #askOne(member: Member, slot: number, truth: GroundTruth): number {
+  #measureReplica(member: Member, slot: number, truth: GroundTruth): number {
     const mirror = this.#mirrorOf(member);
     if (mirror === undefined) {
       this.#probeResults[slot] = undefined;
       return Number.NaN;
     }
     const cached = this.#probeResults[slot];
-    const probeResult = cached?.mirror === mirror && cached.followed.follow() ? cached : this.#newlyAsked(mirror);
+    const probeResult =
+      cached?.mirror === mirror && cached.followed.follow() ? cached : this.#createProbeResult(mirror);
     this.#probeResults[slot] = probeResult;
     const replicaLists = probeResult.followed.lists;
     if (this.#expectedTopK.lists.isTouched || replicaLists.isTouched || probeResult.lacking.includes(1)) {
@@ -215,7 +216,7 @@ class Probe {
     }).length;
   }
 
-  #newlyAsked(mirror: ReplicaMirror): ReplicaProbeResult {
+  #createProbeResult(mirror: ReplicaMirror): ReplicaProbeResult {
     const tracked = new TrackedTopK(this.#queries, this.k, mirror.changes, () => mirror.items.values());
     const { count } = this.#queries;
     return { mirror, followed: tracked, hits: new Uint32Array(count), lacking: new Uint8Array(count), recall: 1 };

@@ -10,8 +10,8 @@ import { trySearchableMirrorOf } from "../replication/replicaMirror.ts";
 /** The applied entries that searches on `member` do not reflect yet. */
 function listUnsearchableEntries({ alive, status: { refresh, lastApplied }, disk }: Member): readonly Entry[] {
   if (!alive || refresh === undefined) return [];
-  const base = disk.snapshot.lastIncludedIndex;
-  return disk.entries.slice(refresh.searchableIndex - base, lastApplied - base);
+  const snapshotIndex = disk.snapshot.lastIncludedIndex;
+  return disk.entries.slice(refresh.searchableIndex - snapshotIndex, lastApplied - snapshotIndex);
 }
 
 export function countUnsearchableWrites(member: Member): number {

@@ -243,9 +243,9 @@ function nameIn({ truth }: GroundTruth, { workload }: ClusterView, id: string): 
 }
 
 function faultOf(judgement: JudgedAnswer, truth: GroundTruth, neighbour: Neighbour): UserSearchHit["fault"] {
-  const isIt = ({ id }: Neighbour) => id === neighbour.id;
-  if (judgement.ghosts.some(isIt)) return "ghost";
-  if (judgement.outdated.some(isIt)) return "outdated";
+  const matches = ({ id }: Neighbour) => id === neighbour.id;
+  if (judgement.ghosts.some(matches)) return "ghost";
+  if (judgement.outdated.some(matches)) return "outdated";
   return isNewerThanTruth(truth, neighbour) ? "unconfirmed" : undefined;
 }
 

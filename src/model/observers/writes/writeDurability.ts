@@ -35,7 +35,7 @@ const WriteState = { absent: 0, held: 1, overwritten: 2, replaced: 3 } as const;
 const EVER_HELD_FLAG = 4;
 
 /** The {@link WriteState} of a write on the disk at `slot`. */
-function stateOn({ copies }: Pick<AcknowledgedWrite, "copies">, slot: number): number {
+function writeStateOn({ copies }: Pick<AcknowledgedWrite, "copies">, slot: number): number {
   return (copies[slot] ?? WriteState.absent) & ~EVER_HELD_FLAG;
 }
 
@@ -119,17 +119,17 @@ function isPreserved(copy: number): boolean {
 
 function countHeld(write: AcknowledgedWrite, slots: readonly number[]): number {
   let count = 0;
-  for (const slot of slots) if (isPreserved(stateOn(write, slot))) count += 1;
+  for (const slot of slots) if (isPreserved(writeStateOn(write, slot))) count += 1;
   return count;
 }
 
 /** True if a majority of the voters has another entry in the place of `write`, so that nobody can lead with it. */
 function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: AcknowledgedWrite): boolean {
-  const isIt = (slot: number) => stateOn(write, slot) === WriteState.overwritten;
-  if (!electsLeader || !slots.some(isIt)) return false;
+  const isOverwrittenOn = (slot: number) => writeStateOn(write, slot) === WriteState.overwritten;
+  if (!electsLeader || !slots.some(isOverwrittenOn)) return false;
   return isMajorityOf(
     voterSetsOf(members),
-    slots.filter(isIt).map((slot) => replicaId(slot + 1)),
+    slots.filter(isOverwrittenOn).map((slot) => replicaId(slot + 1)),
   );
 }
 
@@ -143,7 +143,7 @@ export function holdersOf(state: GroundTruth, write: AcknowledgedWrite): readonl
 
 /** True if the replica at `slot` has `write`, or something newer in its place. */
 export function isHeldBy(write: AcknowledgedWrite, slot: number): boolean {
-  return isPreserved(stateOn(write, slot));
+  return isPreserved(writeStateOn(write, slot));
 }
 
 /** Sets the state of a write on one disk, and remembers whether the disk ever had the write. */
@@ -196,9 +196,9 @@ export function recordAcknowledgedWrite(
   const write: AcknowledgedWrite = { copies: new Uint8Array(members.length), lost: false, ...acknowledged };
   for (const [slot, { disk }] of members.entries()) setWriteState(write, slot, stateInLog(state, disk, write));
   putTruth(state, write);
-  const lostNow = checkForLoss(state, write) ? [write] : [];
+  const newlyLost = checkForLoss(state, write) ? [write] : [];
   if (!isSettled(state, write)) trackUnsettled(state, write);
-  return lostNow;
+  return newlyLost;
 }
 
 /** Checks the writes at `index` again after the disk at `slot` has changed there. Returns those that are now lost. */
@@ -220,11 +220,11 @@ function checkUnsettled(
   index: LogIndex,
   writes: readonly AcknowledgedWrite[],
 ): readonly AcknowledgedWrite[] {
-  const lostNow = writes.filter((write) => checkForLoss(state, write));
+  const newlyLost = writes.filter((write) => checkForLoss(state, write));
   const stillUnsettled = writes.filter((write) => !isSettled(state, write));
   if (stillUnsettled.length === 0) state.unsettled.delete(index);
   else if (stillUnsettled.length < writes.length) state.unsettled.set(index, stillUnsettled);
-  return lostNow;
+  return newlyLost;
 }
 
 function revisitAll(state: GroundTruth, slot: number, disk: Disk, itemOf: ItemOf): readonly AcknowledgedWrite[] {
@@ -270,18 +270,18 @@ export function afterDiskReplaced(
   const disks = members.map(({ disk }) => ({ disk, itemOf: itemsById(disk.snapshot) }));
   state.areSettledAtRisk = true;
   const replacedDisk = present(disks[slot], "the disk that was replaced");
-  const lostNow = [...revisitAll(state, slot, replacedDisk.disk, replacedDisk.itemOf)];
+  const newlyLost = [...revisitAll(state, slot, replacedDisk.disk, replacedDisk.itemOf)];
   for (const { write } of state.truth.values()) {
-    if (write === undefined || write.lost || !isPreserved(stateOn(write, slot))) continue;
+    if (write === undefined || write.lost || !isPreserved(writeStateOn(write, slot))) continue;
     // Writes that only some disks held were already checked above.
     if (isPreserved(stateInLog(state, replacedDisk.disk, write, replacedDisk.itemOf))) continue;
     for (const [index, { disk, itemOf }] of disks.entries()) {
       setWriteState(write, index, stateInLog(state, disk, write, itemOf));
     }
-    if (checkForLoss(state, write)) lostNow.push(write);
+    if (checkForLoss(state, write)) newlyLost.push(write);
     if (!isSettled(state, write)) trackUnsettled(state, write);
   }
-  return lostNow;
+  return newlyLost;
 }
 
 /**

@@ -50,13 +50,13 @@ interface ObstacleContext {
 
 const NO_REPLICA: readonly Obstacle[] = [{ kind: "noReplica" }];
 
-function listIf(isPresent: boolean, kind: PhaseKind): readonly Obstacle[] {
+function obstacleIf(isPresent: boolean, kind: PhaseKind): readonly Obstacle[] {
   return isPresent ? [{ kind }] : [];
 }
 
 function listLeaderObstacles({ access, leader }: ObstacleContext, takeover: PhaseKind): readonly Obstacle[] {
   const { takesOver = false, handsOver = false } = (leader && access.leadershipOf(leader)) ?? {};
-  return [...listIf(takesOver, takeover), ...listIf(handsOver, "handover")];
+  return [...obstacleIf(takesOver, takeover), ...obstacleIf(handsOver, "handover")];
 }
 
 /** A follower that runs but stores no writes has an empty disk, and must copy the data first. */
@@ -114,10 +114,10 @@ function findElectionObstacles(context: ObstacleContext): readonly Obstacle[] {
   const voters = committedMembers(cluster).voters.length + 2;
   const needsMore = countGuaranteedCopies(cluster.config.cluster, voters) > countVotesToElect(voters);
   return [
-    ...listIf(electable.length === 0, "noMajority"),
-    ...listIf((needsMore || electable.length > 0) && !reached.some(canWrite), "writeQuorum"),
+    ...obstacleIf(electable.length === 0, "noMajority"),
+    ...obstacleIf((needsMore || electable.length > 0) && !reached.some(canWrite), "writeQuorum"),
     // Missing replicas delay nothing before the first election timeout has run out.
-    ...listIf(
+    ...obstacleIf(
       reached.every(({ status }) => status.role === "follower"),
       "election",
     ),
@@ -164,12 +164,12 @@ function findForbiddingSettings(
   };
   const ineligible = allowsUncleanElection(cluster.config.cluster) ? "lagLimit" : "notInSync";
   return [
-    ...listIf(
+    ...obstacleIf(
       !allowsWrites({ minInSync: 1, minFollowers: 0 }, facts.eligible),
       reached.some(hasData) ? ineligible : "noReplica",
     ),
-    ...listIf(!allowsWrites({ minFollowers: 0 }, connectedIds), "minInSync"),
-    ...listIf(!allowsWrites({ minInSync: 1 }, connectedIds), "minFollowers"),
+    ...obstacleIf(!allowsWrites({ minFollowers: 0 }, connectedIds), "minInSync"),
+    ...obstacleIf(!allowsWrites({ minInSync: 1 }, connectedIds), "minFollowers"),
   ];
 }
 
@@ -190,7 +190,7 @@ function findPendingSteps(
   const { awaited = [], takesOver, handsOver } = access.leadershipOf(leader) ?? {};
   const replica = awaited.find(isUnnoticed);
   if (replica !== undefined) return [awaitFollower(reached, replica)];
-  return listIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
+  return obstacleIf(!(takesOver || handsOver) || awaited.some((id) => !present.includes(id)), "inSyncChange");
 }
 
 /** True if `dropFollowerAfter` ends the leader's wait before the controller does. */

@@ -128,7 +128,7 @@ export function receiptFrame(
 ): Receipt {
   const { write, isLost, redirects, version, latency, rolledBack } = receipt;
   const { requestId, clientId, operation, askedAt, outcome } = write;
-  const isThere = ({ disk }: Member) => {
+  const isStoredOn = ({ disk }: Member) => {
     if (version === undefined) return false;
     const { peerDisk } = disk;
     return isLost && peerDisk !== undefined
@@ -138,7 +138,7 @@ export function receiptFrame(
   return {
     ...{ requestId, clientId, operation, askedAt, redirects, version, latency },
     outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
-    copies: state.members.filter(isThere).map(({ id }) => id),
+    copies: state.members.filter(isStoredOn).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
     ...(outcome === "failed" && receipt.lacksMetadata && { lacksMetadata: true }),
     ...(predatesRestore(state, write) && { predatesRestore: true }),

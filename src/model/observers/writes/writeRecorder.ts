@@ -56,7 +56,7 @@ export class WriteRecorder {
   readonly #acknowledged = new Map<RequestId, Acknowledgement>();
   readonly #failed = new Map<RequestId, FailedWrite>();
   /** The writes that the current client step has given up. The step's request events follow its facts. */
-  readonly #givenUp = new Map<RequestId, ListedWrite>();
+  readonly #abandonedWrites = new Map<RequestId, ListedWrite>();
   /** The write that the current client step was asked for. The fact about a skipped write does not name it. */
   #requestedWrite: WriteOperation | undefined;
   /** The part of the monitor's count of lost writes that has been traced to writes. */
@@ -69,7 +69,7 @@ export class WriteRecorder {
     this.#losses = new LossRecorder(cluster.state);
     addObserver(cluster.state, this.#obstacles.observer, this.#losses.observer, {
       client: (_, { input }) => {
-        this.#givenUp.clear();
+        this.#abandonedWrites.clear();
         this.#requestedWrite = input.kind === "ask" && input.ask.kind === "write" ? input.ask.operation : undefined;
       },
       fact: (event) => this.#noteFact(event),
@@ -151,15 +151,15 @@ export class WriteRecorder {
         entryId: findAcknowledgedId(discarded.ids, fact, this.#state),
       });
     } else if (fact.kind === "writeFailed" || fact.kind === "writeUnknown")
-      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, fact.operation, moment));
+      this.#abandonedWrites.set(fact.requestId, this.#describe(event.clientId, fact.operation, moment));
     else if (fact.kind === "skipped" && this.#requestedWrite !== undefined)
-      this.#givenUp.set(fact.requestId, this.#describe(event.clientId, this.#requestedWrite, moment));
+      this.#abandonedWrites.set(fact.requestId, this.#describe(event.clientId, this.#requestedWrite, moment));
   }
 
   #noteRequest({ kind, step, requestId, client, startedAt, at }: RequestEvent): void {
     if (kind !== "writes" || requestId === undefined) return;
     if (step === "failed" || step === "unknown" || step === "skipped") {
-      const write = present(this.#givenUp.get(requestId), "the write that has failed");
+      const write = present(this.#abandonedWrites.get(requestId), "the write that has failed");
       const cause = findMainObstacle(this.#obstacles.split(client, { from: startedAt, to: at }));
       setBounded(this.#failed, requestId, { ...write, outcome: step, cause });
     } else if (step === "reopened") this.#failed.delete(requestId);

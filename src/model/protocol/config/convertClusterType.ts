@@ -76,7 +76,7 @@ export function convertConfig(
  */
 export function convertCommand(
   timedCommand: TimedCommand,
-  whoWasHit: (command: ReplicaSelectorCommand) => ReplicaId | undefined,
+  originalTargetOf: (command: ReplicaSelectorCommand) => ReplicaId | undefined,
 ): TimedCommand {
   const { command } = timedCommand;
   // The chosen mode holds from the beginning, so a command that changes it is omitted.
@@ -84,7 +84,7 @@ export function convertCommand(
     return { ...timedCommand, command: { kind: "leftOut", step: command } };
   }
   if (command.kind !== "aimed" || command.aim !== "leader" || command.was !== undefined) return timedCommand;
-  const previousTarget = whoWasHit(command);
+  const previousTarget = originalTargetOf(command);
   return previousTarget === undefined
     ? timedCommand
     : { ...timedCommand, command: { ...command, was: previousTarget } };

@@ -30,7 +30,7 @@ export interface SupposedChange {
   readonly groups?: readonly (readonly Address[])[];
 }
 
-function supposeStatus(
+function predictStatus(
   { address, status, ownStatus, ...member }: MemberView,
   { stopped, zone, started }: SupposedChange,
   isUp: boolean,
@@ -71,7 +71,7 @@ export function supposeController<Placed extends Placement>(
   const members = group.members.map(
     (member): MemberView => ({
       ...member,
-      status: supposeStatus(member, change, status === "up"),
+      status: predictStatus(member, change, status === "up"),
       reaches:
         groups === undefined ? member.reaches : allAddresses.filter((id) => sideOf(id) === sideOf(member.address)),
     }),

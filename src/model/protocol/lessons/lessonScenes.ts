@@ -325,19 +325,19 @@ export interface AbortSignalLike {
   addEventListener(type: "abort", listener: () => void): void;
 }
 
-/** Computes the times and answers of a run's scenes. Rejects when `givenUp` is aborted. */
+/** Computes the times and answers of a run's scenes. Rejects when `signal` is aborted. */
 export type PlanScenes = (
   inputs: RunInputs,
   scenes: readonly Scene[],
   until: Micros,
-  givenUp?: AbortSignalLike,
+  signal?: AbortSignalLike,
 ) => Promise<readonly PlannedScene[]>;
 
 /**
- * Calls `work` with a function that plans the scenes of many runs on one dataset. Rejects when `givenUp` is aborted.
+ * Calls `work` with a function that plans the scenes of many runs on one dataset. Rejects when `signal` is aborted.
  */
 export type PlanMany = (
   dataset: DatasetName,
   work: (plan: PlanScenes) => Promise<void>,
-  givenUp: AbortSignalLike,
+  signal: AbortSignalLike,
 ) => Promise<void>;

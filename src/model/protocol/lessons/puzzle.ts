@@ -51,4 +51,4 @@ export interface PuzzleOutcome {
 }
 
 /** Judges a run of a puzzle. Its commands that are not marked as script are the moves. */
-export type JudgePuzzle = (inputs: RunInputs, rules: PuzzleRules, givenUp?: AbortSignalLike) => Promise<PuzzleOutcome>;
+export type JudgePuzzle = (inputs: RunInputs, rules: PuzzleRules, signal?: AbortSignalLike) => Promise<PuzzleOutcome>;

@@ -159,13 +159,13 @@ function pickEligibleMachines(
   const loads = new MachineLoads(rules, previousTable ?? []);
   return preferences.map((preference, shard) => {
     const previousMachines = previousTable?.[shard] ?? [];
-    const isAble = (machine: MachineId) =>
+    const isEligible = (machine: MachineId) =>
       previousMachines.includes(machine) || (canReach(machine, machine) && loads.hasRoom(machine));
     const chosenMachines: MachineId[] = [];
     for (const _ of slots(rules.copies)) {
       const freeMachines = preference.filter((machine) => !chosenMachines.includes(machine));
       const next = minByRanks(freeMachines, (machine) => [
-        isAble(machine) ? 0 : 1,
+        isEligible(machine) ? 0 : 1,
         countInSameZone(rules, chosenMachines, machine),
       ]);
       if (next !== undefined) chosenMachines.push(next);
@@ -245,10 +245,10 @@ function balanceReplicas(
     const from = fullestFirst.find((machine) => byLoad.some((otherMachine) => isUneven(machine, otherMachine)));
     const to = from && byLoad.find((otherMachine) => isUneven(from, otherMachine));
     if (from === undefined || to === undefined) return newTable;
-    const worthOf = (hosts: readonly MachineId[], shard: number) =>
+    const movePriority = (hosts: readonly MachineId[], shard: number) =>
       (hosts.every((machine) => machine === from || reaches(machine, to)) ? 2 : 0) + (leads[shard] === from ? 0 : 1);
     const [bestMove] = movable(from, to)
-      .map(({ copies, shard }) => ({ copies, worth: worthOf(copies, shard) }))
+      .map(({ copies, shard }) => ({ copies, worth: movePriority(copies, shard) }))
       .sort((a, b) => b.worth - a.worth);
     moveReplica(present(bestMove, "a copy that can move").copies, from, to);
   }
@@ -347,24 +347,26 @@ export function computeTargetPlacement(rules: PlacementRules, placementState: Pl
   const remainingMachines = machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
   const fixedShards = [...missing, ...rebuilds].map(({ shard }) => shard);
   /** The placement after the continuing moves. A move always continues once its replica has stopped. */
-  const heading = (from: PlacementTable, goesOn: (to: MachineId, shard: number) => boolean) =>
+  const withMoves = (from: PlacementTable, continuesTo: (to: MachineId, shard: number) => boolean) =>
     from.map((hosts, shard) =>
       hosts.map((machine, slot) => {
         const move = moves.find(
           (candidate) => candidate.shard === shard && slotOf(candidate.copy) === slot && candidate.phase !== "waits",
         );
         if (move === undefined) return machine;
-        return move.phase === "stopped" || (!fixedShards.includes(shard) && goesOn(move.to, shard)) ? move.to : machine;
+        return move.phase === "stopped" || (!fixedShards.includes(shard) && continuesTo(move.to, shard))
+          ? move.to
+          : machine;
       }),
     );
-  const startingTable = heading(placeMissingReplicas(rules, placementState), (to) =>
+  const startingTable = withMoves(placeMissingReplicas(rules, placementState), (to) =>
     remainingMachines.includes(to),
   ).map(withoutEmpty);
   // A machine with a missing replica only appears to be empty, because that replica is counted elsewhere.
   const suspectMachines = [...missing.map(({ machine }) => machine), ...rebuilds.map(({ from }) => from)];
   const canReceive: Reachability = (from, to) => !suspectMachines.includes(to) && reaches(from, to);
   const targetTable = computePlacement(rules, remainingMachines, startingTable, leads, canReceive, fixedShards);
-  return heading(table, (to, shard) => targetTable[shard]?.includes(to) === true).map((hosts, shard) =>
+  return withMoves(table, (to, shard) => targetTable[shard]?.includes(to) === true).map((hosts, shard) =>
     fixedShards.includes(shard) ? hosts : assignWithFewestMoves(hosts, targetTable[shard] ?? []),
   );
 }

@@ -19,10 +19,10 @@ export interface ClusterCapacity extends ShardedClusterSize {
   readonly searchTime: number;
 }
 
-/** Measures `config` at each size in sequence. Rejects when `givenUp` is aborted. */
+/** Measures `config` at each size in sequence. Rejects when `signal` is aborted. */
 export type MeasureCapacities = (
   config: RunConfig,
   sizes: readonly ShardedClusterSize[],
   onCapacity: (capacity: ClusterCapacity) => void,
-  givenUp?: AbortSignalLike,
+  signal?: AbortSignalLike,
 ) => Promise<void>;
